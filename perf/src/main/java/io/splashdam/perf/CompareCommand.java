@@ -7,6 +7,7 @@ import io.splashdam.perf.compare.Machine;
 import io.splashdam.perf.compare.Report;
 import io.splashdam.perf.compare.broker.BrokerWorkloads;
 import io.splashdam.perf.compare.features.FeatureComparison;
+import io.splashdam.perf.compare.pipeline.KafkaComparison;
 import io.splashdam.perf.compare.pipeline.PipelineComparison;
 import io.splashdam.perf.compare.report.TextReport;
 import io.splashdam.perf.measure.ShownSettings;
@@ -56,6 +57,7 @@ import picocli.CommandLine.Spec;
             "'streams' includes none of the last three, and 'all' does not include flink. perf/README.md describes them.",
             "'pipeline' runs the first pipeline and the demo beside Flink, and cannot be combined with other workloads.",
             "Its parts are pipeline-sums, pipeline-revenue and pipeline-delays, each also with -heap or -rocksdb for Flink's state.",
+            "`kafka` runs both on Apache Kafka beside Kafka Streams: kafka-sums and kafka-delays, with -1 or -2 for the instances.",
             "`general` runs three further pipelines in the same way: general-visits, general-payments and general-accounts.",
             "`patterns` compares a pattern of events with Flink's CEP library.",
             "`features` compares each operator and connector with a plain baseline; features-NAME selects some of them.",
@@ -182,7 +184,9 @@ final class CompareCommand implements Callable<Integer> {
         long rows = pipelines.rows(bench);
         Path data = bench.workspace().directory();
         requireSpace(data, PipelineComparison.diskBytes(rows));
-        return new PipelineComparison(run(0, 0, data), rows, bench).run(workloads, files::write);
+        return PipelineWorkloadOptions.selectsKafka(workloads)
+                ? new KafkaComparison(run(0, 0, data), rows, bench).run(workloads, files::write)
+                : new PipelineComparison(run(0, 0, data), rows, bench).run(workloads, files::write);
     }
 
     private Report compareBrokers(Bench bench) throws Exception {

@@ -2,6 +2,7 @@ package io.splashdam.perf;
 
 import io.splashdam.perf.compare.Bench;
 import io.splashdam.perf.compare.features.FeatureComparison;
+import io.splashdam.perf.compare.pipeline.KafkaComparison;
 import io.splashdam.perf.compare.pipeline.PipelineComparison;
 import io.splashdam.shell.CommandFailure;
 import java.util.List;
@@ -25,12 +26,16 @@ final class PipelineWorkloadOptions {
             names = "--rows",
             paramLabel = "COUNT",
             description =
-                    "Rows of input for the workloads 'pipeline' (default: 4000000; 1000000 with --quick), and of the"
-                            + " large input for 'features'.")
+                    "Rows of input for the workloads 'pipeline' and 'kafka' (default: 4000000; 1000000 with --quick),"
+                            + " and of the large input for 'features'.")
     private @Nullable Long rows;
 
     static boolean selectsPipelines(List<String> workloads) {
-        return workloads.stream().anyMatch(PipelineComparison::isSelectedBy);
+        return selectsKafka(workloads) || workloads.stream().anyMatch(PipelineComparison::isSelectedBy);
+    }
+
+    static boolean selectsKafka(List<String> workloads) {
+        return workloads.stream().anyMatch(KafkaComparison::isSelectedBy);
     }
 
     static boolean selectsFeatures(List<String> workloads) {
@@ -38,7 +43,10 @@ final class PipelineWorkloadOptions {
     }
 
     void validate(List<String> workloads, ParseResult given) {
-        if (selectsPipelines(workloads)) {
+        if (selectsKafka(workloads)) {
+            requireOnly("pipelines on Kafka", KafkaComparison::isSelectedBy, workloads, given);
+            refuse("--max-warm-ups", "pipelines on Kafka", given);
+        } else if (selectsPipelines(workloads)) {
             requireOnly("pipelines", PipelineComparison::isSelectedBy, workloads, given);
             refuse("--max-warm-ups", "pipelines", given);
         } else if (selectsFeatures(workloads)) {

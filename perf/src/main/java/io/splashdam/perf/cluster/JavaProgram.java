@@ -1,6 +1,7 @@
 package io.splashdam.perf.cluster;
 
 import io.splashdam.shell.measure.Footprint;
+import java.io.File;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,6 +36,13 @@ public final class JavaProgram {
         List<String> command = new ArrayList<>(List.of(options));
         command.add(0, Path.of(System.getProperty("java.home"), "bin", "java").toString());
         return command;
+    }
+
+    /** Returns the class path of this process, for a process with any working directory. */
+    public static List<Path> classPath() {
+        return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
+                .map(entry -> Path.of(entry).toAbsolutePath())
+                .toList();
     }
 
     /**

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs a whole comparison: first the warm workloads on two clusters that keep running, then the cold ones on new
@@ -33,9 +34,9 @@ public final class Comparison {
      * Selects what runs.
      *
      * @param workloads returns new instances each time
-     * @param brokerWarmUp its {@code warmUp} runs on each side before all others; it has no turns
+     * @param brokerWarmUp its {@code warmUp} runs on each side before all others; it has no turns. Null if the workloads warm the brokers
      */
-    public record Plan(Supplier<List<ComparedWorkload>> workloads, boolean hasStartup, ComparedWorkload brokerWarmUp) {}
+    public record Plan(Supplier<List<ComparedWorkload>> workloads, boolean hasStartup, @Nullable ComparedWorkload brokerWarmUp) {}
 
     /** Creates a comparison. */
     public Comparison(Report.Run run, Contender splashdam, Contender other, Bench bench) {
@@ -71,10 +72,11 @@ public final class Comparison {
                 Started other = contenders.get(1).start()) {
             List<Side> sides = List.of(splashdam.side(), other.side());
             List<ComparedWorkload> workloads = plan.workloads().get();
-            if (!workloads.isEmpty() && run.warmUpRecords() > 0) {
+            ComparedWorkload brokerWarmUp = plan.brokerWarmUp();
+            if (brokerWarmUp != null && !workloads.isEmpty() && run.warmUpRecords() > 0) {
                 for (Side side : sides) {
                     bench.progress().printf("warming up %s with %,d records%n", side.name(), run.warmUpRecords());
-                    plan.brokerWarmUp().warmUp(side);
+                    brokerWarmUp.warmUp(side);
                 }
             }
             for (ComparedWorkload workload : workloads) {

@@ -48,10 +48,19 @@ public record Metric(String key, String label, String unit, boolean isHigherBett
     /** The time from the creation of a pipeline's process until its exit. */
     public static final Metric TIME = new Metric("time", "time", "s", false);
 
-    /** The CPU time of a pipeline's process. */
+    /** The CPU time of all processes of a pipeline. */
     public static final Metric CPU_TIME = new Metric("cpu_time", "CPU time", "s", false);
 
-    /** The greatest resident memory of a pipeline's process. */
+    /** The greatest CPU time of one of several instances of a pipeline. It shows how evenly they have shared the work. */
+    public static final Metric BUSIEST_CPU_TIME = new Metric("busiest_cpu_time", "CPU time of the busiest instance", "s", false);
+
+    /** The CPU time of the broker during a run of a pipeline. */
+    public static final Metric BROKER_CPU_TIME = new Metric("broker_cpu_time", "CPU time of the broker", "s", false);
+
+    /** The size of the log segments that a pipeline has left on the broker. */
+    public static final Metric BROKER_LEFT = new Metric("broker_left", "left on the broker", "MB", false);
+
+    /** The greatest resident memory of all processes of a pipeline. */
     public static final Metric PEAK_MEMORY = new Metric("peak_memory", "peak memory", "MB", false);
 
     /** The bytes that a pipeline's process has written to files. */

@@ -47,7 +47,7 @@ public record Report(
             long warmUpRecords,
             Machine machine) {
 
-        /** Returns false for whole pipelines and for features, which start no brokers. */
+        /** Returns false for whole pipelines and for features, whose sides have no brokers of their own. */
         public boolean hasBrokers() {
             return nodes > 0;
         }
@@ -56,7 +56,8 @@ public record Report(
     /**
      * Describes the brokers of one side.
      *
-     * @param command the command line of the first node, without local paths; empty for a broker that was running, and for pipelines
+     * @param command the command line of the first node, without local paths; empty for a broker that was running, and for pipelines.
+     *     A broker that both sides share is described with the other side
      * @param settings those that differ from the defaults
      */
     public record Program(String name, String command, Map<String, String> settings) {
@@ -67,6 +68,11 @@ public record Report(
     /** Returns true if single features were compared with their baselines. */
     public boolean comparesFeatures() {
         return other.equals(Program.BASELINE);
+    }
+
+    /** Returns true if whole pipelines were compared with Kafka Streams, on one broker for both sides. */
+    public boolean sharesBroker() {
+        return !run.hasBrokers() && !other.command().isEmpty();
     }
 
     /** Reads a report that {@code --json} has saved. */

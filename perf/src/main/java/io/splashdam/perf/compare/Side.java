@@ -33,6 +33,11 @@ public record Side(
         return "splashdam-compare-" + UUID.randomUUID().toString().substring(24) + "-";
     }
 
+    /** Returns a side with the same brokers, for a comparison of two libraries on them. */
+    public Side usedBy(String library, boolean isOurs) {
+        return new Side(library, isOurs, connect, replicas, cluster, givenPids, topicPrefix);
+    }
+
     /** Returns a new name for a topic or an application. */
     public String newName(String purpose) {
         return topicPrefix + purpose + "-" + UUID.randomUUID().toString().substring(0, 8);

@@ -11,6 +11,7 @@ import io.splashdam.shell.KafkaFailures;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
@@ -21,6 +22,7 @@ import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.KafkaFuture;
+import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.config.ConfigResource;
@@ -107,10 +109,32 @@ public final class TopicAdmin implements AutoCloseable {
                 "reading the offsets of '" + group + "'");
     }
 
+    /** Returns the size of the log segments of all replicas, without those of Kafka's own topics. */
+    public long storedBytes() {
+        Set<String> topics = namesWithoutInternal();
+        List<Integer> brokers = await(admin.describeCluster().nodes(), "describing the cluster").stream()
+                .map(Node::id)
+                .toList();
+        return await(admin.describeLogDirs(brokers).allDescriptions(), "describing the log directories").values().stream()
+                .flatMap(directories -> directories.values().stream())
+                .flatMap(directory -> directory.replicaInfos().entrySet().stream())
+                .filter(replica -> topics.contains(replica.getKey().topic()))
+                .mapToLong(replica -> replica.getValue().size())
+                .sum();
+    }
+
     /** Deletes all topics whose names begin with a prefix. */
     public void deleteAll(String prefix) {
-        List<String> found =
-                names().stream().filter(name -> name.startsWith(prefix)).toList();
+        delete(names().stream().filter(name -> name.startsWith(prefix)).toList());
+    }
+
+    /** Deletes all topics but Kafka's own, and blocks until the broker no longer lists them. Use it only on a temporary broker. */
+    public void deleteAllButInternal() throws LoadFailure, InterruptedException {
+        delete(namesWithoutInternal());
+        awaitTrue("the topics were not deleted", () -> namesWithoutInternal().isEmpty());
+    }
+
+    private void delete(Collection<String> found) {
         try {
             await(admin.deleteTopics(found).all(), "deleting " + found);
         } catch (CommandFailure failure) {
@@ -150,6 +174,10 @@ public final class TopicAdmin implements AutoCloseable {
     private Collection<String> names() {
         return await(
                 admin.listTopics(new ListTopicsOptions().listInternal(true)).names(), "listing topics");
+    }
+
+    private Set<String> namesWithoutInternal() {
+        return await(admin.listTopics().names(), "listing topics");
     }
 
     private List<TopicPartitionInfo> partitions(Collection<String> topics) {

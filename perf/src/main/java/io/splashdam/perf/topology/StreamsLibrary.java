@@ -1,5 +1,6 @@
 package io.splashdam.perf.topology;
 
+import io.splashdam.perf.cluster.JavaProgram;
 import io.splashdam.perf.cluster.Peer;
 import io.splashdam.perf.cluster.SourceResource;
 import io.splashdam.perf.cluster.Workspace;
@@ -8,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Describes a library on which jobs can run.
@@ -40,15 +42,17 @@ public record StreamsLibrary(String name, String classPath, String mainClass) {
     }
 
     /**
-     * The jars of a peer come before ours, which only provide the serdes. Its version of Jackson is left out, so that both
+     * Returns the jars of a peer, followed by ours, which only provide the serdes. Its version of Jackson is left out, so that both
      * libraries run the same code for JSON.
      */
+    public static List<Path> withOurSerdes(List<Path> jars) {
+        Stream<Path> theirs = jars.stream().filter(jar -> !String.valueOf(jar.getFileName()).startsWith("jackson-"));
+        return Stream.concat(theirs, JavaProgram.classPath().stream()).toList();
+    }
+
     private static String classPath(Path classes, List<Path> jars) {
-        String theirs = jars.stream()
-                .filter(jar -> !String.valueOf(jar.getFileName()).startsWith("jackson-"))
+        return Stream.concat(Stream.of(classes), withOurSerdes(jars).stream())
                 .map(Path::toString)
                 .collect(Collectors.joining(File.pathSeparator));
-        return String.join(
-                File.pathSeparator, classes.toString(), theirs, splashdam().classPath());
     }
 }

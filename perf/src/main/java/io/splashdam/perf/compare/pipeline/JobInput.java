@@ -1,11 +1,13 @@
 package io.splashdam.perf.compare.pipeline;
 
+import io.splashdam.shell.measure.Footprint;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Stream;
 
 /**
@@ -18,6 +20,11 @@ record JobInput(PipelineJob job, long rows, Path directory, List<String> expecte
     /** Generates the files in an empty directory. */
     static JobInput generate(PipelineJob job, long rows, Path directory) throws IOException {
         return new JobInput(job, rows, directory, sorted(job.generate(directory, rows)));
+    }
+
+    /** Describes the amount of input for people. */
+    String size() {
+        return String.format(Locale.ROOT, "%,d rows, %.0f MB", rows, Footprint.diskMb(directory));
     }
 
     /** Makes the files appear in a working directory. Returns the links. */

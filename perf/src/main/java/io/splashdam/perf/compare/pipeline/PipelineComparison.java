@@ -8,7 +8,6 @@ import io.splashdam.perf.compare.Quiet;
 import io.splashdam.perf.compare.Report;
 import io.splashdam.perf.compare.Result;
 import io.splashdam.perf.compare.Tally;
-import io.splashdam.shell.measure.Footprint;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -84,7 +83,7 @@ public final class PipelineComparison {
             throws IOException, InterruptedException {
         Map<PipelineWorkload, Tally> tallies = new LinkedHashMap<>();
         workloads.forEach(each -> tallies.put(each, new Tally(each.name(), each.title(), "rows", true, true)));
-        String size = String.format(Locale.ROOT, "%,d rows, %.0f MB", rows, Footprint.diskMb(input.directory()));
+        String size = input.size();
         var ours = new Contestant(SPLASHDAM, true, programs.splashdam(), size + ", default settings");
         for (int round = 1; round <= run.pairs(); round++) {
             String label = input.job().id() + " " + round + "/" + run.pairs();
@@ -112,7 +111,7 @@ public final class PipelineComparison {
         }
         quiet.await(List.of());
         try {
-            Map<Metric, Double> figures = ProgramRun.measure(contestant.arguments, input, bench.workspace());
+            Map<Metric, Double> figures = ProgramRun.measure(List.of(contestant.arguments), input, bench.workspace());
             var setup = new Result.Setup(contestant.settings, "", 0);
             tallies.forEach(tally -> tally.add(contestant.isSplashdam, setup, figures));
             bench.progress().println(label + ", " + contestant.name + ": " + Metric.describe(figures));

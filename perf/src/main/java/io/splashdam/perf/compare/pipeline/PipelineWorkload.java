@@ -29,8 +29,12 @@ record PipelineWorkload(PipelineJob job, FlinkState state) {
         return job.title() + ", Flink's state " + state.place;
     }
 
-    /** Returns true if the word is the name, or its part before a hyphen. */
     boolean isSelectedBy(String word) {
-        return (name() + "-").startsWith(word + "-");
+        return selects(word, name());
+    }
+
+    /** Returns true if the word is the name, or its part before a hyphen. */
+    static boolean selects(String word, String name) {
+        return (name + "-").startsWith(word + "-");
     }
 }

@@ -1,5 +1,6 @@
 package io.splashdam.perf.compare.pipeline;
 
+import io.splashdam.perf.cluster.JavaProgram;
 import io.splashdam.perf.cluster.SourceResource;
 import io.splashdam.perf.cluster.Workspace;
 import io.splashdam.perf.compare.Bench;
@@ -15,9 +16,7 @@ import java.util.stream.Stream;
 record Programs(PipelineJob job, String splashdamClassPath, String flinkClassPath) {
     /** Downloads Flink unless it is in the cache, and compiles the programs. */
     static Programs prepare(PipelineJob job, Bench bench) throws IOException {
-        List<Path> ourJars = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
-                .map(entry -> Path.of(entry).toAbsolutePath())
-                .toList();
+        List<Path> ourJars = JavaProgram.classPath();
         List<Path> flinkJars = new ArrayList<>(bench.jars().apply(job.flink()));
         // Both sides write to SQLite with the same driver.
         ourJars.stream()
@@ -30,7 +29,7 @@ record Programs(PipelineJob job, String splashdamClassPath, String flinkClassPat
     }
 
     /** Returns the class path of the programs. */
-    private static String compile(List<String> fileNames, List<Path> jars, Workspace workspace) throws IOException {
+    static String compile(List<String> fileNames, List<Path> jars, Workspace workspace) throws IOException {
         Path classes = workspace.newDirectory("classes");
         String classPath = Stream.concat(Stream.of(classes), jars.stream())
                 .map(entry -> entry.toAbsolutePath().toString())
@@ -42,23 +41,24 @@ record Programs(PipelineJob job, String splashdamClassPath, String flinkClassPat
     }
 
     List<String> splashdam() {
-        return arguments(splashdamClassPath, job.splashdamProgram());
+        return arguments(job, splashdamClassPath, job.splashdamProgram());
     }
 
     List<String> flink(FlinkState state) {
-        return arguments(flinkClassPath, List.of(flinkMain(), job.id(), state.backend));
+        return arguments(job, flinkClassPath, List.of(flinkMain(), job.id(), state.backend));
     }
 
     /** See {@link PipelineJob#needsConversion}. */
     List<String> conversion() {
-        return arguments(flinkClassPath, List.of(flinkMain(), "convert"));
+        return arguments(job, flinkClassPath, List.of(flinkMain(), "convert"));
     }
 
     private String flinkMain() {
         return job.flinkSource().replace(".java", "");
     }
 
-    private List<String> arguments(String classPath, List<String> program) {
+    /** Returns the arguments of {@code java} for a main class and its arguments. */
+    static List<String> arguments(PipelineJob job, String classPath, List<String> program) {
         return Stream.of(job.javaOptions(), List.of("-cp", classPath), program)
                 .flatMap(List::stream)
                 .toList();

@@ -18,6 +18,10 @@ public final class HtmlReport {
             new Headline("pipeline-revenue-rocksdb", Metric.TIME),
             new Headline("pipeline-delays-heap", Metric.TIME),
             new Headline("pipeline-delays-rocksdb", Metric.TIME),
+            new Headline("kafka-sums-1", Metric.TIME),
+            new Headline("kafka-sums-2", Metric.CPU_TIME),
+            new Headline("kafka-delays-1", Metric.TIME),
+            new Headline("kafka-delays-2", Metric.CPU_TIME),
             new Headline("produce-100b", Metric.RATE),
             new Headline("produce-100b", Metric.BROKER_CPU),
             new Headline("produce-durable", Metric.RATE),
@@ -136,7 +140,8 @@ public final class HtmlReport {
         page.add("<pre>%s</pre>", report.run().command());
         for (Report.Program program : List.of(report.splashdam(), report.other())) {
             if (!program.command().isEmpty()) {
-                page.add("<p>%s, with the settings that differ from its defaults:</p>", program.name());
+                String name = report.sharesBroker() ? "The broker of both sides" : program.name();
+                page.add("<p>%s, with the settings that differ from its defaults:</p>", name);
                 var text = new StringBuilder(program.command());
                 program.settings().forEach((key, value) -> text.append("\n" + key + "=" + value));
                 page.add("<pre>%s</pre>", text.toString());

@@ -50,7 +50,9 @@ record Notes(Report report) {
             warnings.add("The data was in memory (" + run.machine().fileSystem()
                     + "), where forcing costs nothing. Choose a directory on a disk with --dir.");
         }
-        if (!run.hasBrokers() && !report.comparesFeatures()) {
+        if (report.sharesBroker()) {
+            warnings.add(KafkaNotes.DIFFERENCES);
+        } else if (!run.hasBrokers() && !report.comparesFeatures()) {
             warnings.add(PipelineNotes.DIFFERENCES);
         } else if (run.hasBrokers() && report.other().command().isEmpty()) {
             warnings.add("The broker at " + report.other().name() + " was already running. Its machine, network,"
@@ -96,6 +98,9 @@ record Notes(Report report) {
     List<String> method() {
         if (report.comparesFeatures()) {
             return FeatureNotes.METHOD;
+        }
+        if (report.sharesBroker()) {
+            return KafkaNotes.METHOD;
         }
         return report.run().hasBrokers() ? methodWithBrokers() : PipelineNotes.METHOD;
     }
