@@ -79,8 +79,8 @@ record WorkloadSelection(List<String> words, Bench bench, int nodes, Application
             List<String> names = all().stream().map(ComparedWorkload::name).toList();
             throw CommandFailure.usage(
                     "--workloads: '" + word + "' is unknown",
-                    "choose from " + String.join(", ", names) + ", " + Comparison.STARTUP + ", pipeline, kafka, features, "
-                            + STREAMS + " and " + ALL);
+                    "choose from " + String.join(", ", names) + ", " + Comparison.STARTUP
+                            + ", pipeline, kafka, features, " + STREAMS + " and " + ALL);
         }
     }
 

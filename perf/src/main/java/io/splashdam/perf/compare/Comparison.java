@@ -36,7 +36,10 @@ public final class Comparison {
      * @param workloads returns new instances each time
      * @param brokerWarmUp its {@code warmUp} runs on each side before all others; it has no turns. Null if the workloads warm the brokers
      */
-    public record Plan(Supplier<List<ComparedWorkload>> workloads, boolean hasStartup, @Nullable ComparedWorkload brokerWarmUp) {}
+    public record Plan(
+            Supplier<List<ComparedWorkload>> workloads,
+            boolean hasStartup,
+            @Nullable ComparedWorkload brokerWarmUp) {}
 
     /** Creates a comparison. */
     public Comparison(Report.Run run, Contender splashdam, Contender other, Bench bench) {

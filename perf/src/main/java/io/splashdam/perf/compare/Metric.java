@@ -52,7 +52,8 @@ public record Metric(String key, String label, String unit, boolean isHigherBett
     public static final Metric CPU_TIME = new Metric("cpu_time", "CPU time", "s", false);
 
     /** The greatest CPU time of one of several instances of a pipeline. It shows how evenly they have shared the work. */
-    public static final Metric BUSIEST_CPU_TIME = new Metric("busiest_cpu_time", "CPU time of the busiest instance", "s", false);
+    public static final Metric BUSIEST_CPU_TIME =
+            new Metric("busiest_cpu_time", "CPU time of the busiest instance", "s", false);
 
     /** The CPU time of the broker during a run of a pipeline. */
     public static final Metric BROKER_CPU_TIME = new Metric("broker_cpu_time", "CPU time of the broker", "s", false);

@@ -115,7 +115,9 @@ public final class TopicAdmin implements AutoCloseable {
         List<Integer> brokers = await(admin.describeCluster().nodes(), "describing the cluster").stream()
                 .map(Node::id)
                 .toList();
-        return await(admin.describeLogDirs(brokers).allDescriptions(), "describing the log directories").values().stream()
+        return await(admin.describeLogDirs(brokers).allDescriptions(), "describing the log directories")
+                .values()
+                .stream()
                 .flatMap(directories -> directories.values().stream())
                 .flatMap(directory -> directory.replicaInfos().entrySet().stream())
                 .filter(replica -> topics.contains(replica.getKey().topic()))

@@ -46,7 +46,8 @@ public record StreamsLibrary(String name, String classPath, String mainClass) {
      * libraries run the same code for JSON.
      */
     public static List<Path> withOurSerdes(List<Path> jars) {
-        Stream<Path> theirs = jars.stream().filter(jar -> !String.valueOf(jar.getFileName()).startsWith("jackson-"));
+        Stream<Path> theirs =
+                jars.stream().filter(jar -> !String.valueOf(jar.getFileName()).startsWith("jackson-"));
         return Stream.concat(theirs, JavaProgram.classPath().stream()).toList();
     }
 

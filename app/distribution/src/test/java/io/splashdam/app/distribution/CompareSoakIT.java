@@ -66,6 +66,18 @@ class CompareSoakIT {
     }
 
     @Test
+    void pipelinesOnKafkaHaveTheExpectedResultsOnBothLibraries() throws Exception {
+        Report report = compare("--workloads", "kafka", "--rows", "50000");
+
+        assertThat(report.other().name()).startsWith("Kafka Streams");
+        assertThat(report.results())
+                .hasSize(4)
+                .allSatisfy(
+                        result -> assertThat(result.figure(Metric.BROKER_LEFT).map(Figure::ratio))
+                                .isPresent());
+    }
+
+    @Test
     void clustersLoseNoAcknowledgedRecordWithTheirLeader() throws Exception {
         Report report = compare("--cluster", "3", "--workloads", "failover");
 

@@ -44,7 +44,8 @@ public final class KafkaComparison {
      */
     public Report run(List<String> words, Consumer<Report> listener) throws Exception {
         List<ComparedWorkload> workloads = prepare(words);
-        var kafka = new LocalContender(new KafkaProduct(bench.jars().apply(Peer.KAFKA), Map.of()), 1, bench.workspace());
+        var kafka =
+                new LocalContender(new KafkaProduct(bench.jars().apply(Peer.KAFKA), Map.of()), 1, bench.workspace());
         try (Contender.Started broker = kafka.start()) {
             Report.Program ofBroker = kafka.program();
             var splashdam = new Library(new Report.Program("Splashdam", "", Map.of()), true, broker.side());

@@ -98,13 +98,16 @@ final class ProgramRun {
         figures.put(Metric.TIME, elapsedNs / 1e9);
         // Without /proc, the usage is unknown.
         if (peakBytes > 0) {
-            LongSummaryStatistics cpuNs = instances.stream().mapToLong(ProgramInstance::cpuNs).summaryStatistics();
+            LongSummaryStatistics cpuNs =
+                    instances.stream().mapToLong(ProgramInstance::cpuNs).summaryStatistics();
             figures.put(Metric.CPU_TIME, cpuNs.getSum() / 1e9);
             if (instances.size() > 1) {
                 figures.put(Metric.BUSIEST_CPU_TIME, cpuNs.getMax() / 1e9);
             }
             figures.put(Metric.PEAK_MEMORY, peakBytes / 1e6);
-            figures.put(Metric.DISK_WRITTEN, instances.stream().mapToLong(ProgramInstance::writtenBytes).sum() / 1e6);
+            figures.put(
+                    Metric.DISK_WRITTEN,
+                    instances.stream().mapToLong(ProgramInstance::writtenBytes).sum() / 1e6);
         }
         return figures;
     }

@@ -4,10 +4,11 @@ import java.util.List;
 
 /** Explains the comparison of whole pipelines with Kafka Streams. */
 final class KafkaNotes {
-    static final String DIFFERENCES = "The results are equal, but the work is not. Splashdam's sources and sinks continue"
-            + " after a crash, and its demo accepts input in any order. With Kafka Streams, a plain producer and a plain"
-            + " consumer take their place. The twin of the demo relies on sorted input, and has processors with stores in"
-            + " memory instead of windows.";
+    static final String DIFFERENCES =
+            "The results are equal, but the work is not. Splashdam's sources and sinks continue"
+                    + " after a crash, and its demo accepts input in any order. With Kafka Streams, a plain producer and a plain"
+                    + " consumer take their place. The twin of the demo relies on sorted input, and has processors with stores in"
+                    + " memory instead of windows.";
 
     static final List<String> METHOD = List.of(
             "Splashdam runs the first pipeline of its documentation and its demo unchanged, with --bootstrap. Kafka Streams"

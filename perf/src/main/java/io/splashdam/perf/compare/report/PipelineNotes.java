@@ -9,7 +9,8 @@ final class PipelineNotes {
             + " without a log, and deletes its checkpoints at the end. Its lookup table is a map that is loaded once, it"
             + " has only final results of windows, and it relies on input that is nearly sorted by time.";
 
-    static final String CHECK = "After each run, all rows of the results were compared with those of a plain calculation in memory.";
+    static final String CHECK =
+            "After each run, all rows of the results were compared with those of a plain calculation in memory.";
 
     static final List<String> METHOD = List.of(
             "Splashdam runs the first pipeline of its documentation and its demo unchanged, with an embedded broker."

@@ -54,8 +54,18 @@ record Plots(Report report) {
         addBars(charts, "CPU time (s), less is better", Metric.CPU_TIME, Result::isStreams, Scaling.SHARED);
         addBars(charts, "Peak memory (MB), less is better", Metric.PEAK_MEMORY, Result::isStreams, Scaling.SHARED);
         addBars(charts, "Left on disk (MB), less is better", Metric.DISK_LEFT, Result::isStreams, Scaling.SHARED);
-        addBars(charts, "CPU time of the broker (s), less is better", Metric.BROKER_CPU_TIME, Result::isStreams, Scaling.SHARED);
-        addBars(charts, "Left on the broker (MB), less is better", Metric.BROKER_LEFT, Result::isStreams, Scaling.SHARED);
+        addBars(
+                charts,
+                "CPU time of the broker (s), less is better",
+                Metric.BROKER_CPU_TIME,
+                Result::isStreams,
+                Scaling.SHARED);
+        addBars(
+                charts,
+                "Left on the broker (MB), less is better",
+                Metric.BROKER_LEFT,
+                Result::isStreams,
+                Scaling.SHARED);
         return charts;
     }
 

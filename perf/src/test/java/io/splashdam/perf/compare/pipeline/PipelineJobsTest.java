@@ -51,6 +51,15 @@ class PipelineJobsTest {
         assertThat(selectedBy("pipe")).isEmpty();
     }
 
+    @Test
+    void aPipelineOnKafkaIsSelectedWithOrWithoutItsInstances() {
+        assertThat(KafkaWorkload.ALL).allMatch(workload -> workload.isSelectedBy("kafka"));
+        assertThat(KafkaWorkload.ALL)
+                .filteredOn(workload -> workload.isSelectedBy("kafka-sums") || workload.isSelectedBy("kafka-delays-2"))
+                .extracting(KafkaWorkload::name)
+                .containsExactly("kafka-sums-1", "kafka-sums-2", "kafka-delays-2");
+    }
+
     private static List<String> selectedBy(String word) {
         return PipelineWorkload.ALL.stream()
                 .filter(workload -> workload.isSelectedBy(word))

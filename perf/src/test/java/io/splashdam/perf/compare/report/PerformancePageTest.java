@@ -34,8 +34,9 @@ class PerformancePageTest {
         Map<String, String> blocks = Map.of(
                 "pipelines",
                         pipelines(pipelines, "time", "cpu_time", "peak_memory", "disk_written", "disk_left") + "\n"
-                                + origin(pipelines),
+                                + origin(pipelines, "pipelines"),
                 "lead", lead(pipelines),
+                "kafka", onKafka(),
                 "commit",
                         "`perf/measure` has produced the following figures at commit %s on %.10s. Machine: %s.\n"
                                 .formatted(
@@ -98,6 +99,25 @@ class PerformancePageTest {
         return table + "\nA ratio is Splashdam's time divided by Flink's, as the median over pairs of runs.\n";
     }
 
+    /** Returns the table of the pipelines on Apache Kafka, or only its command if no report has been saved. */
+    private static String onKafka() throws IOException {
+        if (Files.notExists(RESULTS.resolve("kafka.json"))) {
+            return "    bin/splashdam perf compare --quick --workloads kafka\n";
+        }
+        Report report = read("kafka");
+        var table =
+                table(report, "pipeline", "figure", "Splashdam", report.other().name(), "ratio");
+        for (Result result : report.results()) {
+            String title = result.title();
+            for (String key : List.of("time", "cpu_time", "broker_cpu_time", "peak_memory", "broker_left")) {
+                Figure figure = figure(result, key);
+                table.append(row(title, Wording.figure(result, figure), both(figure)));
+                title = "";
+            }
+        }
+        return table + "\n" + origin(report, "kafka");
+    }
+
     /** Returns a table with one row for each job. */
     private static String lead(Report report) {
         String flink = "÷ " + report.other().name() + ", heap";
@@ -114,11 +134,11 @@ class PerformancePageTest {
         return table + "\nThe ratios are medians over pairs of runs. Below 1, Splashdam needs less.\n";
     }
 
-    private static String origin(Report report) throws IOException {
+    private static String origin(Report report, String part) throws IOException {
         return "`perf/measure` has produced these medians of %d runs at commit %s on %.10s. Machine: %s.\n"
                 .formatted(
                         report.run().pairs(),
-                        Files.readString(RESULTS.resolve("pipelines.commit")).strip(),
+                        Files.readString(RESULTS.resolve(part + ".commit")).strip(),
                         report.run().startedAt(),
                         new Wording(report).machine());
     }

@@ -100,6 +100,17 @@ class ReportsTest {
     }
 
     @Test
+    void aComparisonOnASharedBrokerNamesItsOwnDifferences() {
+        Report flink = Report.read(Path.of("../docs/performance/pipelines.json"));
+        var kafkaStreams = new Report.Program("Kafka Streams", "java kafka.Kafka", Map.of());
+        var shared = new Report(Report.FORMAT, flink.run(), true, 1, 0, flink.splashdam(), kafkaStreams, List.of());
+
+        assertThat(HtmlReport.render(shared))
+                .contains("a plain producer", "one broker of Apache Kafka", "The broker of both sides")
+                .doesNotContain("Flink", "partly warm");
+    }
+
+    @Test
     void pageHasPlotsAndNoOutsideReferences() {
         String page = HtmlReport.render(REPORT).replace("xmlns=\"http://www.w3.org/2000/svg\"", "");
 
