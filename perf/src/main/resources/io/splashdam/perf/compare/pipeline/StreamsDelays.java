@@ -57,6 +57,8 @@ import org.apache.kafka.streams.state.WindowStore;
  * <p>The stores of the processors hold only a few days, so they are in memory. In RocksDB, the window store would create two
  * databases for each task and day.
  */
+// The only abstract method of StreamPartitioner is deprecated, so each partitioner causes a warning.
+@SuppressWarnings("removal")
 public final class StreamsDelays extends StreamsJob {
     private static final ZoneId ZONE = ZoneId.of("America/New_York");
     private static final Duration DAY = Duration.ofDays(1);
@@ -169,7 +171,7 @@ public final class StreamsDelays extends StreamsJob {
     private void sendMarks() {
         for (int partition = 0; partition < partitions; partition++) {
             byte[] key = String.valueOf(partition).getBytes(StandardCharsets.UTF_8);
-            send(new ProducerRecord<>("flights", partition, dayEndMs, key, null));
+            send(new ProducerRecord<byte[], byte[]>("flights", partition, dayEndMs, key, null));
         }
     }
 
