@@ -103,14 +103,15 @@ class ExpiredTombstonesIT {
             assertThat(execute("run"))
                     .startsWith("1 ")
                     .contains("sink.copy: deleted rows may have stayed", "app.plain: deleted rows may have stayed")
-                    .doesNotContain("app.stored: deleted rows");
+                    .doesNotContain("app.stored: deleted rows", "sink.archive: deleted rows");
 
-            assertThat(execute("recalculate --allow topic.customers")).startsWith("0 ");
+            assertThat(execute("recalculate --allow topic.customers --resend copy"))
+                    .startsWith("0 ");
             assertThat(execute("run")).startsWith("0 ");
         }
     }
 
-    /** Returns the exit code and the output of a command of a pipeline with three readers of the customers. */
+    /** Returns the exit code and the output of a command of a pipeline with four readers of the customers. */
     private String execute(String command) {
         var printed = new ByteArrayOutputStream();
         var out = new PrintStream(printed, true, UTF_8);
@@ -125,10 +126,11 @@ class ExpiredTombstonesIT {
                         "stored",
                         builder -> builder.table(
                                 "customers", Consumed.with(Serdes.String(), Serdes.String()), Materialized.as("rows")))
+                .sink("copy", "customers", _ -> (_, _) -> {})
                 .sink(
-                        "copy",
+                        "archive",
                         "customers",
-                        FileSink.into(temp.resolve("copy"))
+                        FileSink.into(temp.resolve("archive"))
                                 .as(FileSink.Format.TEXT)
                                 .skippingNullValues())
                 .execute(out, out, (command + " --bootstrap " + bootstrap).split(" "));

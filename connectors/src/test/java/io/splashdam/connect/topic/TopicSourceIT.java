@@ -14,6 +14,7 @@ import io.splashdam.pipeline.internal.task.ConnectRunner;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.embedded.TopicWriter;
 import io.splashdam.streams.engine.kafka.KafkaCluster;
+import io.splashdam.streams.engine.log.CompactedTopic;
 import io.splashdam.streams.engine.log.LogClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -99,6 +100,24 @@ class TopicSourceIT {
             }
 
             assertThat(copyRows(there, here).missed() > 0).isEqualTo(keptMs == 1);
+        }
+    }
+
+    @Test
+    void theMarkersOfTransactionsAreNoLossWhereTheCleanerHasNotBeen() {
+        try (Splashdam there = Splashdam.inMemory();
+                Splashdam here = Splashdam.inMemory()) {
+            there.client().createTopic("rows", 1, Map.of("cleanup.policy", "compact", "delete.retention.ms", "1"));
+            try (var writer = Embedded.on(there).unwrap(LogClient.class).transaction("shop", "rows")) {
+                writer.open();
+                for (String city : List.of("Rome", "Oslo", "Bern")) {
+                    writer.topic("rows").append(0, CompactedTopic.row("ann", "", 1_000));
+                    writer.topic("rows").append(0, CompactedTopic.row("ann", city, 1_000));
+                    writer.commit();
+
+                    assertThat(copyRows(there, here).missed()).isZero();
+                }
+            }
         }
     }
 

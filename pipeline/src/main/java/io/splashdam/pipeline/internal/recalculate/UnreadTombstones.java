@@ -1,17 +1,22 @@
 package io.splashdam.pipeline.internal.recalculate;
 
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.pipeline.connector.KeyedSinkConnector;
+import io.splashdam.pipeline.connector.RewindableSinkConnector;
+import io.splashdam.pipeline.connector.SinkConnector;
 import io.splashdam.pipeline.internal.graph.Part;
 import io.splashdam.pipeline.internal.metadata.Metadata;
 import io.splashdam.pipeline.internal.metadata.PipelineRecords;
 import io.splashdam.pipeline.internal.metadata.RecordType;
 import io.splashdam.pipeline.internal.runtime.PipelineInstance;
 import io.splashdam.streams.engine.log.LogClient;
+import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds out whether Apache Kafka may have removed tombstones that a part has not read, and whose rows the part cannot find by itself
@@ -52,9 +57,21 @@ final class UnreadTombstones {
         return part;
     }
 
-    /** Returns false if no input of the part can lose tombstones. */
+    /** Returns false if no input of the part can lose tombstones, or if the part has no use for them. */
     boolean isPossible() {
-        return !topics.isEmpty();
+        return !topics.isEmpty() && !onlyAppends(part.sink());
+    }
+
+    /** Returns true if a sink declares that its target has no rows that a tombstone could delete. */
+    private static boolean onlyAppends(@Nullable SinkConnector sink) {
+        try {
+            return sink instanceof KeyedSinkConnector keyed
+                    ? keyed.keyFields().isEmpty()
+                    : sink instanceof RewindableSinkConnector;
+        } catch (IOException e) {
+            // The sink reports this failure, and its target may have rows.
+            return false;
+        }
     }
 
     /** Returns a topic that may have lost a tombstone. Records how far the part has read. */

@@ -2,14 +2,22 @@ package io.splashdam.streams.engine.log;
 
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.state.changelog.ChangelogReader;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Looks for the gaps that the log cleaner leaves where it removes tombstones (docs/internals/design/retention.md). */
 public record TombstoneGaps(LogClient logClient, long nowMs) {
     /** A timestamp can be ahead of the time of its writing by this much. It is the default of {@code message.timestamp.after.max.ms}. */
     public static final long CLOCK_SKEW_MS = 3_600_000;
+
+    /** Limits the time and the heap that {@link #hasReplacedRecord} takes. */
+    private static final int MAX_COMPARED_KEYS = 100_000;
 
     /** Returns the time after which a topic with these settings can lose unread tombstones, or {@link Long#MAX_VALUE}. */
     public static long keptMs(Map<String, String> settings, long nowMs) {
@@ -43,13 +51,32 @@ public record TombstoneGaps(LogClient logClient, long nowMs) {
         try (ChangelogReader reader = logClient.sample(partition.topic(), partition.partition())) {
             var next = new AtomicLong(from);
             while (next.get() < Math.min(end, reader.endOffset())) {
+                long start = next.get();
                 long reached = reader.read(
-                        next.get(), end, (timeMs, key, keyAt, keyLength, value, at, length) -> next.incrementAndGet());
+                        start, end, (timeMs, key, keyAt, keyLength, value, at, length) -> next.incrementAndGet());
                 if (reached != next.get()) {
-                    return true;
+                    return !hasReplacedRecord(reader, start);
                 }
             }
             return false;
         }
+    }
+
+    /**
+     * Returns true if a key occurs twice shortly before an offset. The cleaner works from the beginning of the log, so it has then
+     * removed nothing from that offset on, and the gaps there come from transactions.
+     */
+    private static boolean hasReplacedRecord(ChangelogReader reader, long end) {
+        Set<ByteBuffer> keys = new HashSet<>();
+        var isFound = new AtomicBoolean();
+        long next = Math.max(reader.beginningOffset(), end - MAX_COMPARED_KEYS);
+        while (next != ChangelogReader.DELETED && next < end && !isFound.get()) {
+            next = reader.read(next, end, (timeMs, key, keyAt, keyLength, value, at, length) -> {
+                if (!keys.add(ByteBuffer.wrap(Arrays.copyOfRange(key, keyAt, keyAt + keyLength)))) {
+                    isFound.set(true);
+                }
+            });
+        }
+        return isFound.get();
     }
 }
