@@ -61,7 +61,7 @@ public final class LogAppender {
     /** The batches from this offset on were written at or after this time. */
     private record Fresh(long offset, long sinceMs) {
         boolean lastsAt(long nowMs) {
-            return nowMs >= sinceMs && nowMs - sinceMs < FRESH_MS;
+            return isRecent(sinceMs, nowMs);
         }
     }
 
@@ -191,6 +191,11 @@ public final class LogAppender {
         if (!fresh.lastsAt(nowMs)) {
             fresh = new Fresh(baseOffset, nowMs);
         }
+    }
+
+    /** Returns whether bytes that were in the page cache at some time can be assumed to be there still. */
+    static boolean isRecent(long sinceMs, long nowMs) {
+        return nowMs >= sinceMs && nowMs - sinceMs < FRESH_MS;
     }
 
     /** Returns whether the batches from {@code offset} on have just been written. May be called by any thread. */

@@ -44,6 +44,7 @@ public final class PartitionLog {
     private volatile LogEnd end;
     private volatile long startOffset;
     private volatile boolean isDeleted;
+    private volatile VerifiedSlices verified = VerifiedSlices.NONE;
     private volatile @Nullable IOException failure;
 
     /**
@@ -217,7 +218,9 @@ public final class PartitionLog {
             LogSlice slice = damage.isDamaged()
                     ? LogReader.readBeforeDamage(seen, seenEnd, offset, maxBytes, limit, atLeastOneBatch)
                     : LogReader.read(seen, seenEnd, offset, maxBytes, limit, atLeastOneBatch);
-            return slice.watched(appender.isFresh(offset), found -> onReadFailed(found, truncations));
+            boolean isFresh =
+                    appender.isFresh(offset) || (!verified.isEmpty() && verified.hasFresh(slice, services.nowMs()));
+            return slice.watched(isFresh, found -> onReadFailed(found, truncations));
         } catch (IOException e) {
             onReadFailed(e, truncations);
             // The log may have been truncated or its start advanced during the read.
@@ -225,6 +228,21 @@ public final class PartitionLog {
                 throw new OffsetOutOfRangeException(id, offset, startOffset, endOffset());
             }
             throw e;
+        }
+    }
+
+    /**
+     * Verifies the batches of a {@link #read} that is expected soon, so that this read need not. If two threads do this at once, one of
+     * their results may be forgotten.
+     */
+    public void verifyAhead(long offset, int maxBytes, long endLimit) throws IOException {
+        LogSlice slice = read(offset, maxBytes, endLimit, false);
+        try {
+            if (slice.verify()) {
+                verified = verified.with(slice, services.nowMs());
+            }
+        } finally {
+            slice.release();
         }
     }
 

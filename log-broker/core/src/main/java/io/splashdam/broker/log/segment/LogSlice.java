@@ -39,6 +39,9 @@ public final class LogSlice {
     private boolean isFresh;
     private boolean isReleased;
 
+    /** Is equal for two slices of a log with the same batches. */
+    public record Identity(long segmentBase, long position, int bytes, int startDigest, int endDigest) {}
+
     /**
      * @param segments the segments of the log when the slice was read
      * @param from where the first batch begins
@@ -73,11 +76,11 @@ public final class LogSlice {
     /**
      * Sets what the log knows about the slice, and returns it.
      *
-     * @param isJustWritten whether the batches were written so recently that they can only come from the page cache
+     * @param isRecent whether the batches were written or verified so recently that they can only come from the page cache
      * @param listener is called before a method reports damage
      */
-    public LogSlice watched(boolean isJustWritten, Consumer<CorruptLogException> listener) {
-        isFresh = isJustWritten;
+    public LogSlice watched(boolean isRecent, Consumer<CorruptLogException> listener) {
+        isFresh = isRecent;
         onDamage = listener;
         return this;
     }
@@ -113,6 +116,16 @@ public final class LogSlice {
     /** Returns the base offset of the first batch. For an empty slice this is the requested offset. */
     public long firstBatchOffset() {
         return firstBatchOffset;
+    }
+
+    /** Returns an offset above all records of the batches, at which the next slice begins. */
+    public long endOffset() {
+        return endOffset;
+    }
+
+    /** Returns what tells this slice from the others of its log. */
+    public Identity identity() {
+        return new Identity(segmentBase, position, bytes, startDigest, endDigest);
     }
 
     /**
@@ -155,13 +168,14 @@ public final class LogSlice {
     }
 
     /**
-     * Reads the batches to compare them with their checksums, unless they have just been written.
+     * Reads the batches to compare them with their checksums, unless they have just been written or verified. Returns true if it
+     * has read them.
      *
      * @throws CorruptLogException if one is damaged
      */
-    public void verify() throws IOException {
+    public boolean verify() throws IOException {
         if (isFresh || bytes == 0) {
-            return;
+            return false;
         }
         ByteBuffer part = VERIFY_BUFFER.get();
         var check = new SliceCheck(startDigest);
@@ -170,6 +184,7 @@ public final class LogSlice {
             file().readFully(position + check.bytes(), part);
         } while (check.add(part.flip()) && check.bytes() < bytes);
         requireIntact(check);
+        return true;
     }
 
     private void requireIntact(SliceCheck check) throws CorruptLogException {

@@ -168,4 +168,23 @@ class EveryByteTest {
         assertThatThrownBy(slice::verify).isInstanceOf(CorruptLogException.class);
         assertThat(node.log.damage().isDamaged()).isTrue();
     }
+
+    @Test
+    void onlyTheSliceThatWasVerifiedAheadIsNotReadAgain() throws IOException {
+        LogFixture node = new LogFixture(new MemoryDisk(), LogConfigBuilder.defaults());
+        for (int i = 0; i < 9; i++) {
+            node.append(1, 65_460, 1_000);
+        }
+
+        node.log.verifyAhead(3, 200_000, Long.MAX_VALUE);
+
+        assertThat(node.log.read(3, 200_000, Long.MAX_VALUE, true).verify()).isFalse();
+        assertThat(node.log.read(3, 300_000, Long.MAX_VALUE, true).verify()).isTrue();
+        LogSlice next = node.log.read(6, 200_000, Long.MAX_VALUE, true);
+        next.file().write(next.position() + 1_000, ByteBuffer.wrap(new byte[] {99}));
+        assertThatThrownBy(() -> node.log.verifyAhead(6, 200_000, Long.MAX_VALUE))
+                .isInstanceOf(CorruptLogException.class);
+        assertThatThrownBy(() -> node.log.read(6, 200_000, Long.MAX_VALUE, true).verify())
+                .isInstanceOf(CorruptLogException.class);
+    }
 }

@@ -11,6 +11,7 @@ import io.splashdam.broker.replication.FollowerFetch;
 import io.splashdam.server.api.request.RequestContext;
 import io.splashdam.server.api.request.RequestTimer;
 import io.splashdam.server.net.Payload;
+import io.splashdam.server.net.Turns;
 import io.splashdam.server.wire.DecodedRequest;
 import io.splashdam.server.wire.FetchRequest;
 import io.splashdam.server.wire.FetchResponse;
@@ -295,21 +296,48 @@ final class FetchRead {
         }
         List<FetchedPartition> responses = new ArrayList<>(reads.size());
         try {
+            List<NextRead> next = nextReads();
             List<NodeEndpoint> endpoints = addTo(responses, hasSpareMemory);
             int sessionId = session == null ? FetchSession.NO_SESSION : session.id();
-            return FetchResponse.encode(
+            Payload payload = FetchResponse.encode(
                     decoded.header(),
                     requestContext.throttle().throttleMs(),
                     ErrorCode.NONE,
                     sessionId,
                     responses,
                     endpoints);
+            return next.isEmpty() ? payload : verifyingAfterwards(payload, requestContext.turns(), next);
         } catch (RuntimeException | Error outOfMemory) {
             responses.forEach(FetchedPartition::release);
             throw outOfMemory;
         } finally {
             release();
         }
+    }
+
+    /**
+     * Returns the reads that a consumer is expected to continue with. They are unknown if the limit of the whole response has cut a
+     * partition. Copied records are verified on their way, and need no reading ahead.
+     */
+    private List<NextRead> nextReads() {
+        int sendfileMinBytes = sources.config().current().fetch().sendfileMinBytes();
+        if (isolation == IsolationLevel.FOLLOWER || readBytes < sendfileMinBytes) {
+            return List.of();
+        }
+        List<NextRead> next = new ArrayList<>();
+        for (int i = 0; i < reads.size(); i++) {
+            int limitBytes = visited.get(i).wanted().maxBytes();
+            boolean isPredictable = reads.get(i).bytes() >= sendfileMinBytes
+                    && limitBytes <= maxBytes - readBytes + reads.get(i).bytes();
+            if (isPredictable && reads.get(i).next(limitBytes, isolation) instanceof NextRead read) {
+                next.add(read);
+            }
+        }
+        return next;
+    }
+
+    private static Payload verifyingAfterwards(Payload payload, Turns turns, List<NextRead> next) {
+        return payload.onRelease(() -> next.forEach(read -> turns.execute(read::verify)));
     }
 
     /** Returns a response without partitions, for a client that has exceeded its quota (KIP-219). It does not begin a session. */

@@ -128,6 +128,17 @@ final class PartitionRead {
         return slice == null ? 0 : slice.bytes();
     }
 
+    /** Returns the read after this one, or null if this one has no records or reaches the end. */
+    @Nullable
+    NextRead next(int maxBytes, IsolationLevel isolation) {
+        return partition != null
+                        && slice != null
+                        && !slice.isEmpty()
+                        && slice.endOffset() < partition.readableEnd(isolation)
+                ? new NextRead(partition, slice.endOffset(), maxBytes, isolation)
+                : null;
+    }
+
     /**
      * Returns whether the client should get the response now, because the partition has an error or a diverging log.
      * Only a leader redirects at once. A consumer would otherwise spin between two brokers that disagree about the ISR.
