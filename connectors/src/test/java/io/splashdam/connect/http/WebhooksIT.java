@@ -3,7 +3,11 @@ package io.splashdam.connect.http;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import io.splashdam.broker.Splashdam;
+import io.splashdam.connect.internal.http.source.HttpReceiver;
 import io.splashdam.pipeline.Pipeline;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.kstream.Consumed;
@@ -33,6 +37,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
 
 /** Sends requests like those of GitHub, Stripe, Svix and senders of CloudEvents  to a source. */
 @Timeout(120)
@@ -314,6 +319,21 @@ class WebhooksIT {
             assertThat(hook.post(large + large)).startsWith("413 ").contains("10000000 bytes", "max.body.bytes");
             assertThat(Hook.keys(log)).hasSize(2);
         }
+    }
+
+    @Test
+    void aBodyThatIsTooLargeIsLogged() throws Exception {
+        var logged = new ListAppender<ILoggingEvent>();
+        var logger = (Logger) LoggerFactory.getLogger(HttpReceiver.class);
+        logged.start();
+        logger.addAppender(logged);
+        try (var _ = serve("max.body.bytes=1234")) {
+            assertThat(hook.post("{\"text\":\"" + "x".repeat(2_000) + "\"}")).startsWith("413 ");
+        } finally {
+            logger.detachAppender(logged);
+        }
+
+        assertThat(logged.list).anyMatch(event -> event.getFormattedMessage().contains("status 413"));
     }
 
     @Test

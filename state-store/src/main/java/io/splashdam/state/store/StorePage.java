@@ -8,6 +8,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -81,7 +82,10 @@ public record StorePage(List<Entry> entries, byte @Nullable [] next, int prefixB
     public static StorePage read(RawStore store, Query query, byte @Nullable [] from, int maxEntries, long maxBytes) {
         Reader reader = new Reader(store, query, from, maxEntries, maxBytes);
         return switch (store.spec().shape().kind()) {
-            case KEY_VALUE -> reader.range(query.fromKey(), after(query.toKey()));
+            case KEY_VALUE ->
+                from == null && maxEntries > 0 && query.isOneKey()
+                        ? reader.value(Objects.requireNonNull(query.fromKey()))
+                        : reader.range(query.fromKey(), after(query.toKey()));
             case VERSIONED ->
                 reader.range(
                         VersionedStore.latestKey(query.fromKey()),
@@ -166,6 +170,14 @@ public record StorePage(List<Entry> entries, byte @Nullable [] next, int prefixB
                 byte[] next = fill(cursor::next, cursor::key, cursor::value);
                 return page(next != null || end == to ? next : end);
             }
+        }
+
+        /** Reads one key of a key-value store, which needs no cursor. */
+        StorePage value(byte[] key) {
+            if (store.get(key) instanceof byte[] value) {
+                add(key.clone(), value::clone);
+            }
+            return page(null);
         }
 
         /** Reads entries in reverse order. The next page begins before the returned key. */

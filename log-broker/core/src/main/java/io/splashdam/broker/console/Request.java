@@ -65,7 +65,8 @@ public record Request(
                 ? List.of()
                 : Stream.of(path.split("/", -1))
                         // Clients resolve the names . and .. unless a semicolon follows them.
-                        .map(segment -> segment.matches("\\.\\.?;") ? segment.replace(";", "") : segment)
+                        .map(segment ->
+                                segment.equals(".;") || segment.equals("..;") ? segment.replace(";", "") : segment)
                         .map(segment -> URLDecoder.decode(segment.replace("+", "%2B"), StandardCharsets.UTF_8))
                         .toList();
     }

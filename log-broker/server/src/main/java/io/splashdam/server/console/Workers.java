@@ -1,6 +1,7 @@
 package io.splashdam.server.console;
 
 import io.netty.channel.EventLoop;
+import io.netty.channel.SingleThreadEventLoop;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.splashdam.broker.access.HttpClients;
 import io.splashdam.broker.console.Page;
@@ -8,11 +9,13 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs requests on a few threads. A client gets half of them at most, and the address with the fewest running requests
@@ -20,10 +23,13 @@ import java.util.function.Predicate;
  */
 final class Workers {
     private final int count;
-    private final EventLoop loop;
+    private final SingleThreadEventLoop loop;
     private final ThreadPoolExecutor threads;
     private final List<Job> waiting = new ArrayList<>();
     private final List<Job> running = new ArrayList<>();
+
+    /** Tells the threads whether a job waits for them. */
+    private volatile boolean hasWaiting;
 
     /**
      * Describes the work for one request.
@@ -35,7 +41,7 @@ final class Workers {
 
     Workers(String name, int count, EventLoop loop) {
         this.count = count;
-        this.loop = loop;
+        this.loop = (SingleThreadEventLoop) loop;
         var factory = new DefaultThreadFactory("splashdam-console-" + name, true);
         threads = new ThreadPoolExecutor(count, count, 10, TimeUnit.SECONDS, new ArrayBlockingQueue<>(count), factory);
         threads.allowCoreThreadTimeOut(true);
@@ -52,13 +58,21 @@ final class Workers {
     }
 
     private void startNext() {
-        if (running.size() < count) {
-            waiting.stream()
-                    .filter(job -> countRunning(job.client::hasSameClient) < count / 2)
-                    .min(Comparator.comparingLong((Job job) -> countRunning(job.client::hasSameAddress))
-                            .thenComparingLong(job -> countRunning(job.client::hasSameClient)))
-                    .ifPresent(this::start);
+        if (running.size() < count && next() instanceof Job job) {
+            start(job);
         }
+        hasWaiting = !waiting.isEmpty();
+    }
+
+    private @Nullable Job next() {
+        if (running.isEmpty()) {
+            return waiting.isEmpty() ? null : waiting.getFirst();
+        }
+        return waiting.stream()
+                .filter(job -> countRunning(job.client::hasSameClient) < count / 2)
+                .min(Comparator.comparingLong((Job job) -> countRunning(job.client::hasSameAddress))
+                        .thenComparingLong(job -> countRunning(job.client::hasSameClient)))
+                .orElse(null);
     }
 
     private long countRunning(Predicate<HttpClients.Connection> isSame) {
@@ -72,12 +86,16 @@ final class Workers {
         threads.execute(() -> run(job));
     }
 
+    /** The event loop is not woken up to release the thread, unless a job waits. It does that before it sleeps again. */
     private void run(Job job) {
-        job.create.accept(page -> onLoop(() -> respond(job, page)));
-        onLoop(() -> releaseThread(job));
+        job.create.accept(page -> onLoop(loop::execute, () -> respond(job, page)));
+        onLoop(loop::lazyExecute, () -> releaseThread(job));
+        if (hasWaiting) {
+            onLoop(loop::execute, () -> {});
+        }
     }
 
-    private void onLoop(Runnable step) {
+    private static void onLoop(Executor loop, Runnable step) {
         try {
             loop.execute(step);
         } catch (RejectedExecutionException closed) {

@@ -4,7 +4,6 @@ import io.splashdam.broker.console.Page;
 import io.splashdam.pipeline.connector.SourceRecord;
 import io.splashdam.pipeline.internal.index.Digest;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -22,8 +21,7 @@ final class PendingRequest {
     /** The memory that the records take. */
     final long bytes;
 
-    /** Fails when the request has waited for too long. Completing it cancels the timer, which refers to the records. */
-    final CompletableFuture<Boolean> timer = new CompletableFuture<>();
+    final long arrivedNs = System.nanoTime();
 
     PendingRequest(List<SourceRecord> records, @Nullable Digest delivery, Consumer<Page> respond) {
         this.delivery = delivery;

@@ -8,6 +8,7 @@ import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -41,6 +42,7 @@ final class RequestQueue {
 
     private long bytes;
     private boolean isStopped;
+    private boolean hasTimer;
 
     RequestQueue(String source, long maxWaitMs, int maxBodyBytes) {
         this.source = source;
@@ -58,22 +60,35 @@ final class RequestQueue {
             waiting.add(request);
             unanswered.add(request);
             bytes += request.bytes;
-            var _ = request.timer.orTimeout(maxWaitMs, TimeUnit.MILLISECONDS).exceptionally(timeout -> expire(request));
+            startTimer();
         }
     }
 
-    /** Refuses a request unless the source has taken it. Returns true if it was refused. */
-    private synchronized boolean expire(PendingRequest request) {
-        boolean isWaiting = waiting.remove(request);
-        if (isWaiting) {
+    /** One timer serves all requests, because starting it wakes up a thread. */
+    private void startTimer() {
+        if (!hasTimer && !waiting.isEmpty()) {
+            hasTimer = true;
+            CompletableFuture.delayedExecutor(leftNs(waiting.element()), TimeUnit.NANOSECONDS, Runnable::run)
+                    .execute(this::expire);
+        }
+    }
+
+    private long leftNs(PendingRequest request) {
+        return request.arrivedNs + TimeUnit.MILLISECONDS.toNanos(maxWaitMs) - System.nanoTime();
+    }
+
+    /** Refuses the requests that the source has not taken in time. */
+    private synchronized void expire() {
+        hasTimer = false;
+        while (!waiting.isEmpty() && leftNs(waiting.element()) <= 0) {
             respond(
-                    request,
+                    waiting.remove(),
                     Responses.unavailable(
                             source,
                             "has not been ready for " + maxWaitMs
                                     + " ms, because its pipeline is starting or its broker is not available; try again"));
         }
-        return isWaiting;
+        startTimer();
     }
 
     /** Returns the oldest requests that fit into this size, but at least one if any is waiting. The caller must {@link #respond}. */
@@ -92,7 +107,6 @@ final class RequestQueue {
     synchronized void respond(PendingRequest request, Page page) {
         if (unanswered.remove(request)) {
             bytes -= request.bytes;
-            request.timer.complete(false);
             request.respond.accept(page);
             notifyAll();
         }
