@@ -61,6 +61,7 @@ import picocli.CommandLine.Spec;
         })
 public final class ConsumeCommand implements Callable<Integer> {
     private static final int MAX_LOCKED_RECORDS = 100;
+    private static final int MAX_POLL_RECORDS = 2_000;
 
     private final Terminal terminal;
 
@@ -374,6 +375,8 @@ public final class ConsumeCommand implements Callable<Integer> {
         defaults.put("auto.offset.reset", fromBeginning ? "earliest" : "latest");
         defaults.put("isolation.level", Objects.requireNonNullElse(isolationLevel, "read_uncommitted"));
         defaults.put("allow.auto.create.topics", false);
+        defaults.put("max.poll.records", MAX_POLL_RECORDS);
+        defaults.put("receive.buffer.bytes", -1);
         defaults.put("enable.metrics.push", "false");
         defaults.put("default.api.timeout.ms", 15_000);
         return new KafkaConsumer<>(

@@ -55,10 +55,9 @@ final class EndOffsets {
         }
     }
 
-    /** Returns true if the record lies at or after the end. */
-    boolean isPastEnd(TopicPartition partition, long offset) {
-        Long end = ends.get(partition);
-        return end != null && offset >= end;
+    /** Returns the offset of the first record that is not read. */
+    long of(TopicPartition partition) {
+        return ends.getOrDefault(partition, Long.MAX_VALUE);
     }
 
     boolean isReached(Consumer<byte[], byte[]> consumer) {

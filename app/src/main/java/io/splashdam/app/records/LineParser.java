@@ -111,7 +111,8 @@ record LineParser(String topic, @Nullable Integer partition, Layout layout, Form
 
     private static int indexOf(byte[] line, byte[] separator, int from) {
         for (int i = from; i <= line.length - separator.length; i++) {
-            if (Arrays.equals(line, i, i + separator.length, separator, 0, separator.length)) {
+            if ((separator.length == 0 || line[i] == separator[0])
+                    && Arrays.equals(line, i, i + separator.length, separator, 0, separator.length)) {
                 return i;
             }
         }

@@ -1,8 +1,10 @@
 package io.splashdam.app.records;
 
+import io.splashdam.connect.format.RecordFormat;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +33,16 @@ final class LineReader {
 
     /** Returns the next line, or null at the end of the input. */
     byte @Nullable [] next() throws IOException {
+        int start = position;
+        int next = RecordFormat.lineEnd(buffer, start, limit);
+        if (next < 0 || next - 1 - start > maxLineBytes) {
+            return nextAcrossBuffers();
+        }
+        position = next;
+        return Arrays.copyOfRange(buffer, start, next - 1 > start && buffer[next - 2] == '\r' ? next - 2 : next - 1);
+    }
+
+    private byte @Nullable [] nextAcrossBuffers() throws IOException {
         var line = new ByteArrayOutputStream(128);
         while (true) {
             if (position == limit && !fill()) {
@@ -60,6 +72,6 @@ final class LineReader {
     private static byte[] withoutReturn(ByteArrayOutputStream line) {
         byte[] bytes = line.toByteArray();
         int length = bytes.length;
-        return length > 0 && bytes[length - 1] == '\r' ? java.util.Arrays.copyOf(bytes, length - 1) : bytes;
+        return length > 0 && bytes[length - 1] == '\r' ? Arrays.copyOf(bytes, length - 1) : bytes;
     }
 }

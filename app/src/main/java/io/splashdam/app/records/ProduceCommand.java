@@ -141,8 +141,11 @@ public final class ProduceCommand implements Callable<Integer> {
     @Option(names = "--sync", description = "Wait for each acknowledgement before sending the next record.")
     private boolean sync;
 
-    @Option(names = "--batch-size", paramLabel = "BYTES", description = "Maximum size of a batch.")
-    private @Nullable Integer batchBytes;
+    @Option(
+            names = "--batch-size",
+            paramLabel = "BYTES",
+            description = "Maximum size of a batch (default: ${DEFAULT-VALUE}).")
+    private int batchBytes = 256 * 1024;
 
     @Mixin
     private TimeoutOption timeout = new TimeoutOption();
@@ -209,7 +212,7 @@ public final class ProduceCommand implements Callable<Integer> {
                     sendLines(in, file + " ", parser, sender);
                 }
             } else {
-                send(sender, () -> parser.parseWhole(readWhole(file)), file.toString());
+                send(sender, () -> parser.parseWhole(readWhole(file)), file::toString);
             }
         }
     }
@@ -233,20 +236,21 @@ public final class ProduceCommand implements Callable<Integer> {
         long number = 1;
         for (byte[] line = reader.next(); line != null && !sender.hasFailed(); line = reader.next()) {
             byte[] next = line;
-            send(sender, () -> parser.parse(next), where + "line " + number++);
+            long lineNumber = number++;
+            send(sender, () -> parser.parse(next), () -> where + "line " + lineNumber);
             if (reader.mayBlock() && System.console() != null) {
                 sender.flush();
             }
         }
     }
 
-    private void send(RecordSender sender, Supplier<ProducerRecord<byte[], byte[]>> record, String where) {
+    private void send(RecordSender sender, Supplier<ProducerRecord<byte[], byte[]>> record, Supplier<String> where) {
         try {
             sender.send(record.get());
         } catch (LineParser.InvalidLine invalidLine) {
             if (!Boolean.parseBoolean(properties.getOrDefault("ignore.error", "false"))) {
                 throw CommandFailure.usage(
-                        where + " " + invalidLine.getMessage(),
+                        where.get() + " " + invalidLine.getMessage(),
                         "check --key-separator and the formats, or add --property ignore.error=true");
             }
             skipped++;
@@ -288,9 +292,8 @@ public final class ProduceCommand implements Callable<Integer> {
         defaults.put("enable.metrics.push", "false");
         defaults.put("max.request.size", MAX_LINE_BYTES);
         defaults.put("buffer.memory", 2L * MAX_LINE_BYTES);
-        if (batchBytes != null) {
-            defaults.put("batch.size", batchBytes);
-        }
+        defaults.put("batch.size", batchBytes);
+        defaults.put("send.buffer.bytes", -1);
         return new KafkaProducer<>(
                 connect.clientConfig(defaults), new ByteArraySerializer(), new ByteArraySerializer());
     }

@@ -9,6 +9,7 @@ import java.io.PrintStream;
 import java.util.List;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.header.internals.RecordHeaders;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes records to standard output.
@@ -19,9 +20,13 @@ record RecordOutput(PrintFormat format, PrintStream out, boolean skipsUnreadable
     /** Returns false if the record was skipped. */
     boolean print(ConsumerRecord<byte[], byte[]> record) throws IOException {
         try {
-            List<ConsumerRecord<byte[], byte[]>> rows = rowsOf(record);
-            for (ConsumerRecord<byte[], byte[]> row : rows) {
-                format.write(row, out);
+            List<RowBlock.Row> rows = rowsOf(record);
+            if (rows == null) {
+                format.write(record, out);
+                return true;
+            }
+            for (RowBlock.Row row : rows) {
+                format.write(asRecord(row, record), out);
             }
             return !rows.isEmpty();
         } catch (ByteFormat.Mismatch mismatch) {
@@ -36,13 +41,10 @@ record RecordOutput(PrintFormat format, PrintStream out, boolean skipsUnreadable
         }
     }
 
-    /** Returns the rows that {@code exchange=packed} has put into a record, or else the record. */
-    private static List<ConsumerRecord<byte[], byte[]>> rowsOf(ConsumerRecord<byte[], byte[]> record) {
+    /** Returns the rows that {@code exchange=packed} has put into a record, or null for any other record. */
+    private static @Nullable List<RowBlock.Row> rowsOf(ConsumerRecord<byte[], byte[]> record) {
         byte[] value = record.key() == null ? record.value() : null;
-        List<RowBlock.Row> rows = value == null ? null : RowBlock.rowsOf(value, 0, value.length);
-        return rows == null
-                ? List.of(record)
-                : rows.stream().map(row -> asRecord(row, record)).toList();
+        return value == null ? null : RowBlock.rowsOf(value, 0, value.length);
     }
 
     private static ConsumerRecord<byte[], byte[]> asRecord(RowBlock.Row row, ConsumerRecord<?, ?> block) {

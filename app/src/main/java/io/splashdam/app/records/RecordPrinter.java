@@ -3,6 +3,7 @@ package io.splashdam.app.records;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 import org.apache.kafka.clients.consumer.Consumer;
@@ -65,19 +66,30 @@ final class RecordPrinter {
 
     /** Returns true if the maximum number of records is reached or standard output is closed. */
     private boolean print(ConsumerRecords<byte[], byte[]> records, EndOffsets end) throws IOException {
-        for (ConsumerRecord<byte[], byte[]> record : records) {
-            var partition = new TopicPartition(record.topic(), record.partition());
-            if (end.isPastEnd(partition, record.offset())) {
-                continue;
+        for (TopicPartition partition : records.partitions()) {
+            print(partition, records.records(partition), end.of(partition));
+        }
+        return output.out().checkError() || printed == maxRecords;
+    }
+
+    private void print(TopicPartition partition, List<ConsumerRecord<byte[], byte[]>> records, long end)
+            throws IOException {
+        int done = 0;
+        try {
+            for (;
+                    done < records.size()
+                            && printed < maxRecords
+                            && records.get(done).offset() < end;
+                    done++) {
+                printed += output.print(records.get(done)) ? 1 : 0;
             }
-            boolean isPrinted = output.print(record);
-            printedUpTo.put(partition, new OffsetAndMetadata(record.offset() + 1));
-            if (isPrinted && ++printed == maxRecords) {
-                output.out().flush();
-                return true;
+        } finally {
+            // The records before an unreadable one count as printed.
+            if (done > 0) {
+                printedUpTo.put(
+                        partition, new OffsetAndMetadata(records.get(done - 1).offset() + 1));
             }
         }
-        return output.out().checkError();
     }
 
     /**

@@ -4,6 +4,7 @@ import io.splashdam.shell.CommandFailure;
 import io.splashdam.shell.ExitCode;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicReference;
+import org.apache.kafka.clients.producer.Callback;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.jspecify.annotations.Nullable;
@@ -16,6 +17,11 @@ final class RecordSender {
     private final Producer<byte[], byte[]> producer;
     private final boolean isSync;
     private final AtomicReference<@Nullable Exception> firstFailure = new AtomicReference<>();
+    private final Callback onCompletion = (metadata, failure) -> {
+        if (failure != null) {
+            firstFailure.compareAndSet(null, failure);
+        }
+    };
     private long sent;
 
     /**
@@ -37,11 +43,7 @@ final class RecordSender {
     }
 
     void send(ProducerRecord<byte[], byte[]> record) {
-        var acknowledged = producer.send(record, (metadata, failure) -> {
-            if (failure != null) {
-                firstFailure.compareAndSet(null, failure);
-            }
-        });
+        var acknowledged = producer.send(record, onCompletion);
         sent++;
         if (isSync) {
             try {
