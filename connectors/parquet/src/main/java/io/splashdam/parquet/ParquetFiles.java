@@ -1,11 +1,11 @@
 package io.splashdam.parquet;
 
 import com.github.luben.zstd.Zstd;
+import io.splashdam.connect.internal.format.RowValues;
 import io.splashdam.connect.internal.format.RowWriter;
 import io.splashdam.pipeline.connector.FieldType;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.util.List;
 import java.util.Map;
 import org.apache.hadoop.conf.Configuration;
 import org.apache.parquet.bytes.BytesInput;
@@ -17,7 +17,6 @@ import org.apache.parquet.hadoop.api.WriteSupport;
 import org.apache.parquet.hadoop.metadata.CompressionCodecName;
 import org.apache.parquet.io.OutputFile;
 import org.apache.parquet.io.PositionOutputStream;
-import org.jspecify.annotations.Nullable;
 
 /** Opens Parquet's writer with a configuration, a file and a codec that need no class of Hadoop. */
 public final class ParquetFiles implements RowWriter.Factory {
@@ -26,7 +25,7 @@ public final class ParquetFiles implements RowWriter.Factory {
 
     @Override
     public RowWriter open(OutputStream file, Map<String, FieldType> columns) throws IOException {
-        ParquetWriter<List<@Nullable Object>> writer = new Builder(new Output(file), new Rows(columns))
+        ParquetWriter<RowValues> writer = new Builder(new Output(file), new Rows(columns))
                 .withConf(new PlainParquetConfiguration())
                 .withCodecFactory(new Zstandard())
                 .withCompressionCodec(CompressionCodecName.ZSTD)
@@ -35,7 +34,7 @@ public final class ParquetFiles implements RowWriter.Factory {
                 .build();
         return new RowWriter() {
             @Override
-            public void write(List<@Nullable Object> row) throws IOException {
+            public void write(RowValues row) throws IOException {
                 writer.write(row);
             }
 
@@ -46,7 +45,7 @@ public final class ParquetFiles implements RowWriter.Factory {
         };
     }
 
-    private static final class Builder extends ParquetWriter.Builder<List<@Nullable Object>, Builder> {
+    private static final class Builder extends ParquetWriter.Builder<RowValues, Builder> {
         private final Rows rows;
 
         Builder(OutputFile file, Rows rows) {
@@ -60,13 +59,13 @@ public final class ParquetFiles implements RowWriter.Factory {
         }
 
         @Override
-        protected WriteSupport<List<@Nullable Object>> getWriteSupport(ParquetConfiguration unused) {
+        protected WriteSupport<RowValues> getWriteSupport(ParquetConfiguration unused) {
             return rows;
         }
 
         @Override
         @SuppressWarnings("deprecation")
-        protected WriteSupport<List<@Nullable Object>> getWriteSupport(Configuration unused) {
+        protected WriteSupport<RowValues> getWriteSupport(Configuration unused) {
             return rows;
         }
     }

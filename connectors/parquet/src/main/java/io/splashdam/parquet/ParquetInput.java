@@ -2,8 +2,10 @@ package io.splashdam.parquet;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import io.splashdam.connect.format.ParquetRows;
 import io.splashdam.connect.format.RecordFormat.BadFormat;
 import io.splashdam.connect.internal.format.RowInput;
+import io.splashdam.pipeline.internal.row.TopicReaders;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -12,16 +14,18 @@ import java.nio.ByteOrder;
 import java.nio.channels.FileChannel;
 import java.util.Iterator;
 import java.util.Objects;
-import org.apache.parquet.example.data.Group;
+import org.apache.parquet.column.ColumnDescriptor;
+import org.apache.parquet.column.ColumnReadStore;
+import org.apache.parquet.column.impl.ColumnReadStoreImpl;
 import org.apache.parquet.example.data.simple.convert.GroupRecordConverter;
 import org.apache.parquet.format.Util;
 import org.apache.parquet.format.converter.ParquetMetadataConverter;
 import org.apache.parquet.hadoop.metadata.BlockMetaData;
 import org.apache.parquet.hadoop.metadata.ParquetMetadata;
-import org.apache.parquet.io.ColumnIOFactory;
-import org.apache.parquet.io.MessageColumnIO;
-import org.apache.parquet.io.RecordReader;
+import org.apache.parquet.schema.LogicalTypeAnnotation;
 import org.apache.parquet.schema.MessageType;
+import org.apache.parquet.schema.PrimitiveType;
+import org.apache.parquet.schema.PrimitiveType.PrimitiveTypeName;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,30 +42,34 @@ public final class ParquetInput implements RowInput {
 
     private final FileChannel file;
     private final MessageType schema;
-    private final boolean readsBinaryAsString;
-    private final MessageColumnIO columns;
+    private final BinaryTexts texts;
+    private final @Nullable String createdBy;
+    private final RowJson json;
     private final Iterator<BlockMetaData> groups;
-    private @Nullable RecordReader<Group> rows;
+    private @Nullable Field rows;
     private long rowsLeftInGroup;
     private long rowsToSkip;
 
     /** Provides the service. */
     public static final class Factory implements RowInput.Factory {
         @Override
-        public RowInput open(FileChannel file, long skippedRows, boolean readsBinaryAsString) throws IOException {
+        public RowInput open(FileChannel file, long skippedRows, ParquetRows format, TopicReaders readers)
+                throws IOException {
             try {
-                return new ParquetInput(file, footer(file), skippedRows, readsBinaryAsString);
+                return new ParquetInput(file, footer(file), skippedRows, format, readers);
             } catch (RuntimeException e) {
                 throw failure(e);
             }
         }
     }
 
-    private ParquetInput(FileChannel file, ParquetMetadata footer, long skippedRows, boolean readsBinaryAsString) {
-        this.readsBinaryAsString = readsBinaryAsString;
+    private ParquetInput(
+            FileChannel file, ParquetMetadata footer, long skippedRows, ParquetRows format, TopicReaders readers) {
         this.file = file;
         this.schema = footer.getFileMetaData().getSchema();
-        this.columns = new ColumnIOFactory(footer.getFileMetaData().getCreatedBy()).getColumnIO(schema);
+        this.texts = new BinaryTexts(schema, format, readers);
+        this.createdBy = footer.getFileMetaData().getCreatedBy();
+        this.json = new RowJson(schema, format.key());
         this.groups = footer.getBlocks().iterator();
         this.rowsToSkip = skippedRows;
     }
@@ -87,25 +95,25 @@ public final class ParquetInput implements RowInput {
     }
 
     @Override
-    public byte @Nullable [] next() throws IOException, BadFormat {
-        Group row;
+    public @Nullable Row next() throws IOException, BadFormat {
         try {
-            row = nextRow();
+            while (rowsLeftInGroup == 0 && groups.hasNext()) {
+                begin(groups.next());
+            }
+            if (rows == null || rowsLeftInGroup == 0) {
+                return null;
+            }
+            read(rows);
         } catch (RuntimeException e) {
             throw failure(e);
         }
-        return row == null ? null : RowJson.of(row, readsBinaryAsString);
+        return json.finish();
     }
 
-    private @Nullable Group nextRow() {
-        while (rowsLeftInGroup == 0 && groups.hasNext()) {
-            begin(groups.next());
-        }
-        if (rows == null || rowsLeftInGroup == 0) {
-            return null;
-        }
+    private void read(Field root) {
         rowsLeftInGroup--;
-        return rows.read();
+        json.begin();
+        root.writeValue();
     }
 
     private void begin(BlockMetaData group) {
@@ -113,11 +121,25 @@ public final class ParquetInput implements RowInput {
             rowsToSkip -= group.getRowCount();
             return;
         }
-        rows = columns.getRecordReader(new Pages(file, group), new GroupRecordConverter(schema));
-        rowsLeftInGroup = group.getRowCount() - rowsToSkip;
-        for (; rowsToSkip > 0; rowsToSkip--) {
-            rows.read();
+        // The store requires a converter, but calls none.
+        var unused = new GroupRecordConverter(schema).getRootConverter();
+        var store = new ColumnReadStoreImpl(new Pages(file, group), unused, schema, createdBy);
+        Field root = Field.root(schema, place -> column(store, place), json);
+        rows = root;
+        for (rowsLeftInGroup = group.getRowCount(); rowsToSkip > 0; rowsToSkip--) {
+            read(root);
         }
+    }
+
+    private Column column(ColumnReadStore store, Field.Place place) {
+        ColumnDescriptor column = schema.getColumnDescription(place.path().toArray(String[]::new));
+        PrimitiveType type = column.getPrimitiveType();
+        boolean isBare =
+                type.getPrimitiveTypeName() == PrimitiveTypeName.BINARY && type.getLogicalTypeAnnotation() == null;
+        if (isBare && texts.format().readsBinaryAsString()) {
+            type = type.withLogicalTypeAnnotation(LogicalTypeAnnotation.stringType());
+        }
+        return new Column(store.getColumnReader(column), type, isBare && texts.includes(place.field()), json);
     }
 
     /** Parquet reports damage with many unchecked exceptions. A failure of the disk says nothing about the file. */

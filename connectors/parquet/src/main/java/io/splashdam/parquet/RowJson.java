@@ -1,137 +1,79 @@
 package io.splashdam.parquet;
 
 import io.splashdam.connect.format.RecordFormat.BadFormat;
-import io.splashdam.connect.internal.parse.JsonTokens;
-import java.io.ByteArrayOutputStream;
-import java.math.BigDecimal;
-import java.math.BigInteger;
-import java.nio.charset.CharacterCodingException;
-import java.time.DateTimeException;
-import org.apache.parquet.example.data.Group;
-import org.apache.parquet.schema.LogicalTypeAnnotation;
-import org.apache.parquet.schema.LogicalTypeAnnotation.JsonLogicalTypeAnnotation;
-import org.apache.parquet.schema.LogicalTypeAnnotation.ListLogicalTypeAnnotation;
-import org.apache.parquet.schema.LogicalTypeAnnotation.MapKeyValueTypeAnnotation;
-import org.apache.parquet.schema.LogicalTypeAnnotation.MapLogicalTypeAnnotation;
+import io.splashdam.connect.internal.format.RowInput.Row;
+import io.splashdam.pipeline.internal.row.PlainObject;
+import io.splashdam.pipeline.internal.row.TextBuffer;
+import org.apache.parquet.schema.GroupType;
 import org.apache.parquet.schema.Type;
-import org.apache.parquet.schema.Type.Repetition;
-import tools.jackson.core.JsonGenerator;
-import tools.jackson.core.ObjectWriteContext;
-import tools.jackson.core.json.JsonFactory;
+import org.jspecify.annotations.Nullable;
 
-/** Writes a row as a JSON object. Structs and maps become objects, and lists become arrays. */
+/** Collects the JSON of one row, and notes its key on the way. It is used again for the next row. Owned by one thread. */
 final class RowJson {
-    private static final JsonFactory JSON = JsonTokens.newFactory();
+    private final TextBuffer json = new TextBuffer();
+    private final PlainObject checker = new PlainObject();
+    private final boolean hasKey;
 
-    private final JsonGenerator out;
-    private final boolean readsBinaryAsString;
+    /** Null if no column has exactly the name of the key. */
+    private final @Nullable Type keyColumn;
 
-    private RowJson(JsonGenerator out, boolean readsBinaryAsString) {
-        this.out = out;
-        this.readsBinaryAsString = readsBinaryAsString;
+    private @Nullable String failure;
+    private boolean hasUnusualJson;
+    private int keyAt;
+    private int keyBytes;
+
+    RowJson(GroupType schema, @Nullable String key) {
+        this.hasKey = key != null;
+        this.keyColumn = key != null && schema.containsField(key) ? schema.getType(key) : null;
     }
 
-    static byte[] of(Group row, boolean readsBinaryAsString) throws BadFormat {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream(256);
-        try (JsonGenerator out = JSON.createGenerator(ObjectWriteContext.empty(), bytes)) {
-            new RowJson(out, readsBinaryAsString).struct(row);
-        }
-        return bytes.toByteArray();
+    TextBuffer json() {
+        return json;
     }
 
-    private void struct(Group group) throws BadFormat {
-        out.writeStartObject();
-        for (int field = 0; field < group.getType().getFieldCount(); field++) {
-            out.writeName(group.getType().getFieldName(field));
-            field(group, field);
-        }
-        out.writeEndObject();
+    void begin() {
+        json.clear();
+        failure = null;
+        hasUnusualJson = false;
+        keyBytes = -1;
     }
 
-    private void field(Group group, int field) throws BadFormat {
-        int count = group.getFieldRepetitionCount(field);
-        if (group.getType().getType(field).isRepetition(Repetition.REPEATED)) {
-            out.writeStartArray();
-            for (int index = 0; index < count; index++) {
-                value(group, field, index);
-            }
-            out.writeEndArray();
-        } else if (count == 0) {
-            out.writeNull();
-        } else {
-            value(group, field, 0);
-        }
+    /** Notes the first reason. The row is still read to its end, so that all columns get to the next one. */
+    void reject(String reason) {
+        failure = failure == null ? reason : failure;
     }
 
-    private void value(Group group, int field, int index) throws BadFormat {
-        Type type = group.getType().getType(field);
-        LogicalTypeAnnotation logical = type.getLogicalTypeAnnotation();
-        if (logical instanceof JsonLogicalTypeAnnotation) {
-            out.writeRawValue(scalar(group, field, index).toString());
-        } else if (type.isPrimitive()) {
-            write(scalar(group, field, index));
-        } else if (logical instanceof ListLogicalTypeAnnotation) {
-            list(group.getGroup(field, index));
-        } else if (logical instanceof MapLogicalTypeAnnotation || logical instanceof MapKeyValueTypeAnnotation) {
-            map(group.getGroup(field, index));
-        } else {
-            struct(group.getGroup(field, index));
-        }
+    /** Checks the content of a column of JSON, which has just been written and may be anything. */
+    boolean isPlainJson(int from) {
+        boolean isPlain = checker.isValue(json.array(), from, json.size());
+        hasUnusualJson |= !isPlain;
+        return isPlain;
     }
 
-    /** Older writers leave out the group around each element. These rules are those of Parquet's LogicalTypes.md. */
-    private void list(Group list) throws BadFormat {
-        Type repeated = list.getType().getType(0);
-        if (repeated.isPrimitive()
-                || repeated.asGroupType().getFieldCount() > 1
-                || repeated.getName().equals("array")
-                || repeated.getName().endsWith("_tuple")) {
-            field(list, 0);
+    /** Called after the value of each field. Only an integer and a text without escapes are their own keys. */
+    // A nested field may be equal to the column of the key.
+    @SuppressWarnings("ReferenceEquality")
+    void onField(Type field, int from) {
+        if (field != keyColumn) {
             return;
         }
-        out.writeStartArray();
-        for (int index = 0; index < list.getFieldRepetitionCount(0); index++) {
-            field(list.getGroup(0, index), 0);
-        }
-        out.writeEndArray();
-    }
-
-    private void map(Group map) throws BadFormat {
-        out.writeStartObject();
-        for (int index = 0; index < map.getFieldRepetitionCount(0); index++) {
-            Group entry = map.getGroup(0, index);
-            if (entry.getType().getFieldCount() != 2
-                    || !entry.getType().getType(0).isPrimitive()) {
-                throw new BadFormat("the column " + map.getType().getName() + " is a map with nested keys or without"
-                        + " values, which JSON cannot represent; export it as a list");
+        byte[] bytes = json.array();
+        boolean isText = bytes[from] == '"';
+        int start = isText ? from + 1 : from;
+        int end = isText ? json.size() - 1 : json.size();
+        for (int at = start; at < end; at++) {
+            if (isText ? bytes[at] == '\\' : bytes[at] != '-' && (bytes[at] < '0' || bytes[at] > '9')) {
+                return;
             }
-            out.writeName(scalar(entry, 0, 0).toString());
-            field(entry, 1);
         }
-        out.writeEndObject();
+        keyAt = start;
+        keyBytes = end - start;
     }
 
-    private Object scalar(Group group, int field, int index) throws BadFormat {
-        try {
-            return Scalars.of(group, field, index, readsBinaryAsString);
-        } catch (CharacterCodingException | DateTimeException e) {
-            Type type = group.getType().getType(field);
-            throw new BadFormat("the column " + type.getName() + " has a value that is not valid for its type "
-                    + type.getLogicalTypeAnnotation());
+    Row finish() throws BadFormat {
+        if (failure != null) {
+            throw new BadFormat(failure);
         }
-    }
-
-    /** The generator writes NaN and infinity as strings. */
-    private void write(Object scalar) {
-        switch (scalar) {
-            case String text -> out.writeString(text);
-            case Long number -> out.writeNumber(number);
-            case Double number -> out.writeNumber(number);
-            case Float number -> out.writeNumber(number);
-            case Boolean flag -> out.writeBoolean(flag);
-            case BigDecimal decimal -> out.writeNumber(decimal.toPlainString());
-            case BigInteger number -> out.writeNumber(number);
-            default -> throw new IllegalStateException("Expected a scalar of JSON, but found " + scalar.getClass());
-        }
+        return new Row(json.toBytes(), !hasUnusualJson && (!hasKey || keyBytes >= 0), keyAt, keyBytes);
     }
 }

@@ -8,9 +8,9 @@ import static org.apache.parquet.schema.LogicalTypeAnnotation.timeType;
 import static org.apache.parquet.schema.LogicalTypeAnnotation.timestampType;
 import static org.apache.parquet.schema.Types.optional;
 
+import io.splashdam.connect.internal.format.RowValues;
 import io.splashdam.pipeline.connector.FieldType;
 import java.math.BigDecimal;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -26,10 +26,9 @@ import org.apache.parquet.schema.PrimitiveType;
 import org.apache.parquet.schema.PrimitiveType.PrimitiveTypeName;
 import org.apache.parquet.schema.Type;
 import org.apache.parquet.schema.Types;
-import org.jspecify.annotations.Nullable;
 
 /** Maps columns to the types of Parquet, and passes rows to its writer. */
-final class Rows extends WriteSupport<List<@Nullable Object>> {
+final class Rows extends WriteSupport<RowValues> {
     private static final int MAX_DIGITS_OF_LONG = 18;
     private static final int DECIMAL_BYTES = 16;
 
@@ -86,30 +85,29 @@ final class Rows extends WriteSupport<List<@Nullable Object>> {
     }
 
     @Override
-    public void write(List<@Nullable Object> row) {
+    public void write(RowValues row) {
         out.startMessage();
         for (int i = 0; i < row.size(); i++) {
-            Object value = row.get(i);
-            if (value != null) {
+            if (!row.isNull(i)) {
                 out.startField(fields.get(i).getName(), i);
-                add(types.get(i), value);
+                add(types.get(i), row, i);
                 out.endField(fields.get(i).getName(), i);
             }
         }
         out.endMessage();
     }
 
-    private void add(FieldType type, Object value) {
+    private void add(FieldType type, RowValues row, int column) {
         switch (type.kind()) {
-            case BOOLEAN -> out.addBoolean((Boolean) value);
-            case INT, DATE -> out.addInteger((Integer) value);
-            case LONG, TIME, TIMESTAMP, TIMESTAMPTZ -> out.addLong((Long) value);
-            case FLOAT -> out.addFloat((Float) value);
-            case DOUBLE -> out.addDouble((Double) value);
-            case DECIMAL, BIGDECIMAL, BIGINTEGER -> addDecimal(type, (BigDecimal) value);
-            case TEXT, UUID, JSON ->
-                out.addBinary(Binary.fromConstantByteArray(((String) value).getBytes(StandardCharsets.UTF_8)));
-            case BYTES -> out.addBinary(Binary.fromConstantByteArray((byte[]) value));
+            case BOOLEAN -> out.addBoolean(row.integer(column) != 0);
+            case INT, DATE -> out.addInteger((int) row.integer(column));
+            case LONG, TIME, TIMESTAMP, TIMESTAMPTZ -> out.addLong(row.integer(column));
+            case FLOAT -> out.addFloat((float) row.fraction(column));
+            case DOUBLE -> out.addDouble(row.fraction(column));
+            case DECIMAL, BIGDECIMAL, BIGINTEGER -> addDecimal(type, row.decimal(column));
+            case TEXT, UUID, JSON, BYTES ->
+                out.addBinary(Binary.fromReusedByteArray(
+                        row.bytes(column), row.start(column), row.end(column) - row.start(column)));
         }
     }
 

@@ -1,9 +1,9 @@
 package io.splashdam.parquet;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static java.time.format.DateTimeFormatter.ISO_LOCAL_DATE_TIME;
 import static java.time.format.DateTimeFormatter.ISO_LOCAL_TIME;
 
+import io.splashdam.streams.engine.values.InstantText;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
@@ -12,14 +12,13 @@ import java.nio.charset.CharacterCodingException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
-import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.time.temporal.JulianFields;
 import java.util.HexFormat;
 import java.util.UUID;
-import org.apache.parquet.example.data.Group;
+import org.apache.parquet.column.ColumnReader;
 import org.apache.parquet.io.api.Binary;
 import org.apache.parquet.schema.LogicalTypeAnnotation;
 import org.apache.parquet.schema.LogicalTypeAnnotation.DateLogicalTypeAnnotation;
@@ -35,41 +34,37 @@ import org.apache.parquet.schema.LogicalTypeAnnotation.TimeUnit;
 import org.apache.parquet.schema.LogicalTypeAnnotation.TimestampLogicalTypeAnnotation;
 import org.apache.parquet.schema.LogicalTypeAnnotation.UUIDLogicalTypeAnnotation;
 import org.apache.parquet.schema.PrimitiveType;
+import org.jspecify.annotations.Nullable;
 
 /** Converts the values of Parquet's primitive columns. Times become ISO 8601, and bytes become hexadecimal digits. */
 final class Scalars {
     private Scalars() {}
 
-    /** Returns a {@link Boolean}, a {@link Number} or a {@link String}. */
-    static Object of(Group group, int field, int index, boolean readsBinaryAsString) throws CharacterCodingException {
-        PrimitiveType type = group.getType().getType(field).asPrimitiveType();
+    /** Returns the present value of a column as a {@link Boolean}, a {@link Number} or a {@link String}. */
+    static Object of(ColumnReader values, PrimitiveType type) throws CharacterCodingException {
         LogicalTypeAnnotation logical = type.getLogicalTypeAnnotation();
         boolean isUnsigned = logical instanceof IntLogicalTypeAnnotation integer && !integer.isSigned();
         return switch (type.getPrimitiveTypeName()) {
-            case BOOLEAN -> group.getBoolean(field, index);
-            case FLOAT -> group.getFloat(field, index);
-            case DOUBLE -> group.getDouble(field, index);
+            case BOOLEAN -> values.getBoolean();
+            case FLOAT -> values.getFloat();
+            case DOUBLE -> values.getDouble();
             case INT32 -> {
-                int number = group.getInteger(field, index);
+                int number = values.getInteger();
                 yield ofInteger(isUnsigned ? Integer.toUnsignedLong(number) : number, logical);
             }
             case INT64 -> {
-                long number = group.getLong(field, index);
+                long number = values.getLong();
                 yield isUnsigned ? new BigInteger(Long.toUnsignedString(number)) : ofInteger(number, logical);
             }
-            case INT96 -> ofInt96(littleEndian(group.getInt96(field, index)));
-            case BINARY ->
-                ofBytes(
-                        group.getBinary(field, index),
-                        logical == null && readsBinaryAsString ? LogicalTypeAnnotation.stringType() : logical);
-            case FIXED_LEN_BYTE_ARRAY -> ofBytes(group.getBinary(field, index), logical);
+            case INT96 -> ofInt96(littleEndian(values.getBinary()));
+            case BINARY, FIXED_LEN_BYTE_ARRAY -> ofBytes(values.getBinary(), logical);
         };
     }
 
     private static Object ofInteger(long number, LogicalTypeAnnotation logical) {
         return switch (logical) {
             case DecimalLogicalTypeAnnotation decimal -> BigDecimal.valueOf(number, decimal.getScale());
-            case DateLogicalTypeAnnotation _ -> LocalDate.ofEpochDay(number).toString();
+            case DateLogicalTypeAnnotation _ -> InstantText.format(LocalDate.ofEpochDay(number));
             case TimeLogicalTypeAnnotation time -> {
                 long nanos = Duration.of(number, unit(time.getUnit())).toNanos();
                 yield ISO_LOCAL_TIME.format(LocalTime.ofNanoOfDay(nanos));
@@ -77,8 +72,8 @@ final class Scalars {
             case TimestampLogicalTypeAnnotation timestamp -> {
                 Instant instant = Instant.EPOCH.plus(number, unit(timestamp.getUnit()));
                 yield timestamp.isAdjustedToUTC()
-                        ? instant.toString()
-                        : ISO_LOCAL_DATE_TIME.format(LocalDateTime.ofInstant(instant, ZoneOffset.UTC));
+                        ? InstantText.format(instant)
+                        : InstantText.formatWithoutZone(instant);
             }
             case null, default -> number;
         };
@@ -96,13 +91,20 @@ final class Scalars {
     private static String ofInt96(ByteBuffer bytes) {
         long nanos = bytes.getLong();
         LocalDate day = LocalDate.EPOCH.with(JulianFields.JULIAN_DAY, bytes.getInt());
-        return day.atStartOfDay().plusNanos(nanos).toInstant(ZoneOffset.UTC).toString();
+        return InstantText.format(day.atStartOfDay().plusNanos(nanos).toInstant(ZoneOffset.UTC));
+    }
+
+    static boolean isText(@Nullable LogicalTypeAnnotation logical) {
+        return logical instanceof StringLogicalTypeAnnotation
+                || logical instanceof EnumLogicalTypeAnnotation
+                || logical instanceof JsonLogicalTypeAnnotation;
     }
 
     private static Object ofBytes(Binary bytes, LogicalTypeAnnotation logical) throws CharacterCodingException {
+        if (isText(logical)) {
+            return UTF_8.newDecoder().decode(bytes.toByteBuffer()).toString();
+        }
         return switch (logical) {
-            case StringLogicalTypeAnnotation _, EnumLogicalTypeAnnotation _, JsonLogicalTypeAnnotation _ ->
-                UTF_8.newDecoder().decode(bytes.toByteBuffer()).toString();
             case DecimalLogicalTypeAnnotation decimal ->
                 new BigDecimal(new BigInteger(bytes.getBytes()), decimal.getScale());
             case UUIDLogicalTypeAnnotation _ -> {

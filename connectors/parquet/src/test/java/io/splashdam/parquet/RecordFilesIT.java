@@ -26,6 +26,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -220,6 +221,61 @@ class RecordFilesIT {
         }
         assertThat(output.rejected).isEmpty();
         return output;
+    }
+
+    record Shop(String cityName, byte[] logo, String digest, List<Owner> owners, Map<String, Integer> stock) {}
+
+    record Owner(String name) {}
+
+    @Test
+    void theClassOfAReaderSaysWhichBytesAreTexts() throws Exception {
+        Path file = temp.resolve("shops.parquet");
+        DuckDb.execute(
+                "COPY (SELECT encode('s1') AS id, encode('Tromsø') AS city_name, encode('Oslo') AS logo, '\\xFF'::BLOB AS digest,"
+                        + " [{name: encode('Åse')}] AS owners, MAP {encode('tea'): 3} AS stock) TO '" + file + "'");
+        List<String> read = new CopyOnWriteArrayList<>();
+
+        try (Splashdam splashdam = Splashdam.inMemory()) {
+            run(
+                    Pipeline.builder("shops")
+                            .set("state.dir", temp.resolve("state"))
+                            .source("in", DataFiles.mirror(file).as(ParquetRows.of("id")))
+                            .application(
+                                    "read",
+                                    builder -> builder.stream("in", Consumed.of(Shop.class))
+                                            .foreach((id, shop) -> read.add(id + " " + shop.cityName() + " "
+                                                    + Arrays.toString(shop.logo()) + " " + shop.digest() + " "
+                                                    + shop.owners() + " " + shop.stock()))),
+                    splashdam);
+        }
+
+        assertThat(read).containsExactly("s1 Tromsø [79, 115, 108, 111] \\xff [Owner[name=Åse]] {tea=3}");
+    }
+
+    @Test
+    void rowsInRunsKeepTheirOrderAndTheirNumbers() throws Exception {
+        Path file = temp.resolve("levels.parquet");
+        // A key with an escape interrupts a run.
+        DuckDb.execute(
+                "COPY (SELECT if(i % 300 = 7, '\"', '') || i AS sensor, if(i = 777, 'high', '1') AS level FROM range(1, 1000) t(i)) TO '"
+                        + file + "'");
+        List<String> keys = new CopyOnWriteArrayList<>();
+        PipelineBuilder pipeline = Pipeline.builder("levels")
+                .set("state.dir", temp.resolve("state"))
+                .source("in", DataFiles.mirror(file).as(ParquetRows.of("sensor")))
+                .application(
+                        "read",
+                        builder -> builder.stream("in", Consumed.of(Reading.class))
+                                .foreach((key, reading) -> keys.add(key.equals(reading.sensor()) ? key : "")));
+
+        try (Splashdam splashdam = Splashdam.inMemory()) {
+            assertThatThrownBy(() -> run(pipeline, splashdam)).hasMessageContaining("levels.parquet row 777");
+        }
+
+        assertThat(keys)
+                .isEqualTo(IntStream.range(1, 777)
+                        .mapToObj(i -> (i % 300 == 7 ? "\"" : "") + i)
+                        .toList());
     }
 
     private static void run(PipelineBuilder pipeline, Splashdam splashdam) throws InterruptedException {

@@ -5,6 +5,7 @@ import io.splashdam.connect.internal.parse.JsonKeys;
 import io.splashdam.connect.internal.parse.JsonText;
 import io.splashdam.connect.internal.parse.JsonTokens;
 import io.splashdam.connect.internal.parse.Keys;
+import io.splashdam.connect.internal.parse.PlainJson;
 import io.splashdam.connect.internal.parse.StrictText;
 import io.splashdam.streams.engine.values.JsonFactories;
 import java.nio.charset.StandardCharsets;
@@ -54,6 +55,12 @@ public record JsonLines(@Nullable String key) implements RecordFormat {
 
     @Override
     public @Nullable Parsed parse(byte[] record, List<String> columns) throws BadFormat {
+        var plain = new PlainJson(key);
+        return plain.read(record, 0, record.length) ? new Parsed(plain.key(), record) : parseAny(record);
+    }
+
+    @Nullable
+    Parsed parseAny(byte[] record) throws BadFormat {
         String line = StrictText.decodeUtf8(record, BadFormat::new);
         String text = quoteNonFinite(blankOutArray(line));
         if (text.isBlank()) {

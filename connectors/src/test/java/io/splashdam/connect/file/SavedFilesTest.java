@@ -246,6 +246,38 @@ class SavedFilesTest extends DataFilesFixture {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "{\"item\":\"x}",
+                "{\"item\":1",
+                "{\"item\":{\"a\":1}",
+                "{\"item\":\"x,\"in\":[{\"item\":\"a\"},{\"item\":\"b\"},{\"item\":\"c\"}]}",
+                "{\"in\":[{\"item\":\"a\"},{\"item\":\"b\"}],\"item\":1"
+            })
+    void anUnclosedElementCostsNoOtherElement(String unclosed) throws IOException {
+        List<String> elements = List.of(TEA, unclosed, CUP, CUP, unclosed, TEA, CUP, TEA, CUP, TEA);
+        for (String text : List.of("[" + String.join(", ", elements) + "]", String.join("", elements) + "\n")) {
+            // With the small limit, the rest of the line is too long for one record.
+            for (int maxBytes : List.of(10_000, 130)) {
+                forget();
+                write("a", text);
+
+                assertThat(runWithRestarts(files("a").as(new JsonLines("item")).withMaxRecordBytes(maxBytes)))
+                        .as(text)
+                        .containsExactly(TEA, CUP, CUP, TEA, CUP, TEA, CUP, TEA);
+                assertThat(out.rejected).hasSize(2).allMatch(reason -> reason.contains("line 1: not JSON"));
+            }
+        }
+    }
+
+    @Test
+    void theElementsOfANestedArrayNeverBecomeRecords() throws IOException {
+        write("a", "[" + TEA + ",{\"item\":1,\"in\":[" + CUP + "," + CUP + "]");
+
+        assertThat(run(files("a").as(new JsonLines("item")))).containsExactly(TEA);
+    }
+
     @Test
     void anElementThatIsLargerThanTheBufferCostsNoOtherElement() throws IOException {
         write("a", "[" + TEA + ",{\"item\":\"" + "x".repeat(3_000_000) + "\"}," + CUP + "]");

@@ -169,6 +169,36 @@ class ExistingTablesIT {
         assertThat(read(database, "payments", Payment.class)).containsExactly(payment);
     }
 
+    record Refund(int id, Instant paidAt, LocalDateTime local, BigInteger serial) {}
+
+    @Test
+    void aTableThatAnEarlierVersionHasCreatedInMariaDbIsReadBackIntoItsClass() throws Exception {
+        String url = Mysql.sharedMariaDb().newUrl("mariadb");
+        try (Connection connection = DriverManager.getConnection(url)) {
+            Tables.execute(
+                    connection,
+                    "CREATE TABLE refunds (id INT NOT NULL, paid_at DATETIME(6), local DATETIME(6), serial DECIMAL(65, 30),"
+                            + " PRIMARY KEY (id), CONSTRAINT splashdam_0123456789abcdef CHECK (1 = 1))");
+            Tables.execute(
+                    connection, "INSERT INTO refunds VALUES (1, '2027-01-02 10:00:00', '2027-01-02 11:00:00', 1e20)");
+        }
+
+        run(reading("id,paidAt,local,serial\n2,2027-01-02T10:00:00Z,2027-01-02T11:00:00,100000000000000000000\n")
+                .sink(
+                        "in",
+                        JdbcSink.into(Database.at(url), "refunds")
+                                .upserting("id")
+                                .creatingTable(),
+                        Refund.class));
+
+        Instant paidAt = Instant.parse("2027-01-02T10:00:00Z");
+        LocalDateTime local = LocalDateTime.parse("2027-01-02T11:00");
+        assertThat(read(Database.at(url), "refunds", Refund.class))
+                .containsExactlyInAnyOrder(
+                        new Refund(1, paidAt, local, BigInteger.TEN.pow(20)),
+                        new Refund(2, paidAt, local, BigInteger.TEN.pow(20)));
+    }
+
     @Test
     void aTableOfMariaDbMayHaveAKeyOfFourTexts() throws Exception {
         Database database = Database.at(Mysql.sharedMariaDb().newUrl("mariadb"));

@@ -9,6 +9,7 @@ import io.splashdam.pipeline.connector.FieldType.Kind;
 import io.splashdam.pipeline.internal.remedy.PipelineRemedies;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -135,7 +136,7 @@ public final class Columns {
         boolean isInferred = isInferred(types);
         List<FieldType> left = types;
         for (FieldType type : types) {
-            if ((isInferred && !value.suggests(type)) || !value.fits(type)) {
+            if (!keeps(type, value, isInferred)) {
                 // Most values remove no type, and need no copy of the list.
                 left = new ArrayList<>(left);
                 left.remove(type);
@@ -152,7 +153,12 @@ public final class Columns {
         return left;
     }
 
-    private static boolean isInferred(List<FieldType> types) {
+    /** Returns true if a type stays in the list of a column that gets a value other than null. */
+    static boolean keeps(FieldType type, JsonValue value, boolean isInferred) {
+        return (!isInferred || value.suggests(type)) && value.fits(type);
+    }
+
+    static boolean isInferred(List<FieldType> types) {
         return types.size() > 1 && types.getLast().kind() == Kind.JSON;
     }
 
@@ -194,18 +200,11 @@ public final class Columns {
         return types;
     }
 
-    /** Converts an accepted row for a {@link RowWriter}. */
-    public List<@Nullable Object> row(byte[] json) throws BadFormat {
-        Map<String, JsonValue> fields = JsonValue.fieldsOf(json);
-        List<@Nullable Object> row = new ArrayList<>(choices.size());
-        choices.forEach((name, types) -> {
-            JsonValue value = fields.getOrDefault(name, JsonValue.NULL);
-            FieldType type = types.get(0);
-            row.add(
-                    value.isNullIn(type)
-                            ? null
-                            : isTyped ? Objects.requireNonNull(value.as(type), name) : value.text());
-        });
-        return row;
+    Map<String, List<FieldType>> choices() {
+        return Collections.unmodifiableMap(choices);
+    }
+
+    boolean isTyped() {
+        return isTyped;
     }
 }

@@ -111,7 +111,7 @@ record JsonValue(JsonToken token, String text) {
         return type.kind() == Kind.JSON || isNullIn(type) || as(type) != null;
     }
 
-    /** Returns the value in the form that {@link RowWriter#write} describes, or null if the type cannot hold it exactly. */
+    /** Returns the value in the form that {@link RowValues} describes, or null if the type cannot hold it exactly. */
     @Nullable
     Object as(FieldType type) {
         try {
@@ -155,7 +155,7 @@ record JsonValue(JsonToken token, String text) {
 
     /** Returns the nearest float or double if it has all digits: 0.1 is a float, but 16777217 is not. */
     private @Nullable Number exactly(Number near) {
-        if (isNotFinite()) {
+        if (isNotFinite() || near.toString().equals(text)) {
             return near;
         }
         BigDecimal exact = number().stripTrailingZeros();
@@ -181,7 +181,7 @@ record JsonValue(JsonToken token, String text) {
         return usual != null ? usual : LocalDateTime.parse(iso).toInstant(ZoneOffset.UTC);
     }
 
-    private static @Nullable Long units(Instant time, FieldType type) {
+    static @Nullable Long units(Instant time, FieldType type) {
         int nanosPerUnit = type.scale() == 9 ? 1 : 1000;
         long whole = Math.multiplyExact(time.getEpochSecond(), 1_000_000_000L / nanosPerUnit);
         return time.getNano() % nanosPerUnit == 0 ? Math.addExact(whole, time.getNano() / nanosPerUnit) : null;

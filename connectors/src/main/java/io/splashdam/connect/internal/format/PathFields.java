@@ -9,8 +9,10 @@ import io.splashdam.connect.format.TextLines;
 import io.splashdam.connect.internal.parse.JsonTokens;
 import io.splashdam.connect.internal.parse.Keys;
 import io.splashdam.pipeline.internal.remedy.PipelineRemedies;
+import io.splashdam.pipeline.internal.row.PlainObject;
 import io.splashdam.streams.serde.FieldNames;
 import java.math.BigDecimal;
+import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -41,6 +43,11 @@ public final class PathFields {
     /** The field of the path that gives the key. */
     private final @Nullable String keyName;
 
+    private final List<byte[]> names;
+
+    /** The end of an object that has other fields, and none of these. */
+    private final byte[] ending;
+
     /** Creates the fields of one file of a format. */
     public PathFields(Map<String, String> texts, FileFormat format) {
         String keyField = format.key();
@@ -52,6 +59,8 @@ public final class PathFields {
                         .findFirst()
                         .orElse(null);
         this.format = keyName == null ? format : format.withKey(null);
+        this.names = texts.keySet().stream().map(name -> name.getBytes(UTF_8)).toList();
+        this.ending = (fieldsBesides(Map.of(), ",") + '}').getBytes(UTF_8);
     }
 
     /** Returns the decoded text of each field in the names of folders. Of two folders with the same field, the inner one counts. */
@@ -91,23 +100,48 @@ public final class PathFields {
         if (texts.isEmpty()) {
             return record;
         }
-        String object = new String(record.value(), UTF_8).strip();
-        StringBuilder json = new StringBuilder(object).deleteCharAt(object.length() - 1);
-        String comma = object.substring(1).stripLeading().equals("}") ? "" : ",";
-        Map<String, String> own = ownIn(object);
-        for (var field : texts.entrySet()) {
-            if (own.containsKey(field.getKey())) {
-                continue;
-            }
-            json.append(comma).append(quoted(field.getKey())).append(':');
-            json.append(field.getValue().equals(NULL) ? "null" : quoted(field.getValue()));
-            comma = ",";
+        byte[] value = record.value();
+        if (hasOnlyOtherFields(value)) {
+            byte[] longer = Arrays.copyOf(value, value.length - 1 + ending.length);
+            System.arraycopy(ending, 0, longer, value.length - 1, ending.length);
+            return new Parsed(keyOf(record, Map.of()), longer);
         }
-        // The row spells the key as other files do, while its folder may have leading zeros.
+        String object = new String(value, UTF_8).strip();
+        Map<String, String> own = ownIn(object);
+        String comma = object.substring(1).stripLeading().equals("}") ? "" : ",";
+        String json = object.substring(0, object.length() - 1) + fieldsBesides(own, comma) + '}';
+        return new Parsed(keyOf(record, own), json.getBytes(UTF_8));
+    }
+
+    /** Returns true for a plain object that has fields, but none of these. */
+    private boolean hasOnlyOtherFields(byte[] value) {
+        var object = new PlainObject();
+        boolean hasOnlyOthers = object.read(value) && object.count() > 0;
+        for (byte[] name : names) {
+            for (int field = 0; hasOnlyOthers && field < object.count(); field++) {
+                hasOnlyOthers = !object.hasName(field, name);
+            }
+        }
+        return hasOnlyOthers;
+    }
+
+    private String fieldsBesides(Map<String, String> own, String firstComma) {
+        var json = new StringBuilder();
+        texts.forEach((name, text) -> {
+            if (!own.containsKey(name)) {
+                json.append(json.isEmpty() ? firstComma : ",")
+                        .append(quoted(name))
+                        .append(':');
+                json.append(text.equals(NULL) ? "null" : quoted(text));
+            }
+        });
+        return json.toString();
+    }
+
+    /** The row spells the key as other files do, while its folder may have leading zeros. */
+    private byte @Nullable [] keyOf(Parsed record, Map<String, String> own) {
         String key = keyName == null ? null : own.getOrDefault(keyName, texts.getOrDefault(keyName, NULL));
-        return new Parsed(
-                key == null ? record.key() : (key.equals(NULL) ? "" : Keys.ofUnquoted(key)).getBytes(UTF_8),
-                json.append('}').toString().getBytes(UTF_8));
+        return key == null ? record.key() : (key.equals(NULL) ? "" : Keys.ofUnquoted(key)).getBytes(UTF_8);
     }
 
     /** Returns the texts of the fields that the record has too. */

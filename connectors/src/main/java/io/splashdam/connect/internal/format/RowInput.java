@@ -1,19 +1,37 @@
 package io.splashdam.connect.internal.format;
 
+import io.splashdam.connect.format.ParquetRows;
 import io.splashdam.connect.format.RecordFormat.BadFormat;
+import io.splashdam.pipeline.internal.row.TopicReaders;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the rows of one Parquet file. Used by one thread. */
 public interface RowInput {
     /**
-     * Returns the next row as a JSON object in UTF-8, or null at the end of the file.
+     * Holds a row as a JSON object in UTF-8.
+     *
+     * @param isPlain true if the object is known to be valid, and the range is its key. Otherwise it has to be parsed
+     * @param keyBytes -1 if there is no key
+     */
+    // Instances are never compared.
+    @SuppressWarnings("ArrayRecordComponent")
+    record Row(byte[] json, boolean isPlain, int keyAt, int keyBytes) {
+        public byte @Nullable [] key() {
+            return keyBytes < 0 ? null : Arrays.copyOfRange(json, keyAt, keyAt + keyBytes);
+        }
+    }
+
+    /**
+     * Returns the next row, or null at the end of the file.
      *
      * @throws BadFormat if this row has no JSON. The next call returns the following row
      * @throws Damaged if the rest of the file cannot be read
      */
-    byte @Nullable [] next() throws IOException, BadFormat;
+    @Nullable
+    Row next() throws IOException, BadFormat;
 
     /** Opens files. The module {@code splashdam-parquet} provides this service. */
     interface Factory {
@@ -23,7 +41,7 @@ public interface RowInput {
          * @param skippedRows the number of rows before the first one that is returned
          * @throws Damaged if the file is not a complete Parquet file
          */
-        RowInput open(FileChannel file, long skippedRows, boolean readsBinaryAsString) throws IOException;
+        RowInput open(FileChannel file, long skippedRows, ParquetRows format, TopicReaders readers) throws IOException;
     }
 
     /** Thrown if the content of a file cannot be read. The message is the reason, in one line. */

@@ -25,6 +25,11 @@ public final class Formulas {
         return isFormula(text) ? ESCAPE + text : text;
     }
 
+    /** Returns false if no text that begins with this visible character of ASCII is a formula. */
+    public static boolean mayBeginWith(byte first) {
+        return first == '=' || first == '+' || first == '-' || first == '@' || first == ESCAPE;
+    }
+
     /** Returns the text of a field. */
     public static String unescape(String field) {
         return !field.isEmpty() && field.charAt(0) == ESCAPE && isFormula(field) ? field.substring(1) : field;

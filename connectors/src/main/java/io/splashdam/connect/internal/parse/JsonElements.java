@@ -20,12 +20,12 @@ import tools.jackson.core.json.JsonReadFeature;
  * </pre>
  */
 public final class JsonElements {
-    private static final String BEFORE_OBJECT = " \t,[";
+    static final String BEFORE_OBJECT = " \t,[";
 
     /** The characters of numbers, {@code null}, {@code true} and {@code false}, and those between them. */
     private static final String IN_SCALARS = "0123456789+-.E \tnulltruefalse";
 
-    private static final JsonFactory JSON = JsonFactories.builder()
+    static final JsonFactory JSON = JsonFactories.builder()
             .enable(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS)
             .build();
 
@@ -94,9 +94,7 @@ public final class JsonElements {
     public static boolean isValidSoFar(byte[] beginning) {
         byte[] ascii =
                 Arrays.copyOfRange(beginning, skip(BEFORE_OBJECT, beginning, 0, beginning.length), beginning.length);
-        for (int i = 0; i < ascii.length; i++) {
-            ascii[i] = ascii[i] < 0 ? (byte) '?' : ascii[i];
-        }
+        hideNonAscii(ascii);
         try (JsonParser parser = JSON.createNonBlockingByteArrayParser(ObjectReadContext.empty())) {
             ((ByteArrayFeeder) parser.nonBlockingInputFeeder()).feedInput(ascii, 0, ascii.length);
             while (parser.nextToken() != JsonToken.NOT_AVAILABLE
@@ -106,6 +104,13 @@ public final class JsonElements {
             return true;
         } catch (JacksonException e) {
             return false;
+        }
+    }
+
+    /** Lets a parser of UTF-8 check the syntax of a text in any charset. */
+    static void hideNonAscii(byte[] units) {
+        for (int i = 0; i < units.length; i++) {
+            units[i] = units[i] < 0 ? (byte) '?' : units[i];
         }
     }
 
@@ -135,7 +140,7 @@ public final class JsonElements {
         return new JsonObjectEnd(true).in(record, 0, record.length) < 0;
     }
 
-    private static int skip(String characters, byte[] bytes, int from, int to) {
+    static int skip(String characters, byte[] bytes, int from, int to) {
         int at = from;
         while (at < to && characters.indexOf(bytes[at]) >= 0) {
             at++;

@@ -1,5 +1,6 @@
 package io.splashdam.connect.internal.parse;
 
+import static io.splashdam.connect.internal.parse.PlainLines.NOT_PLAIN;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.splashdam.pipeline.internal.lines.LineRun;
@@ -16,9 +17,6 @@ import tools.jackson.core.io.JsonStringEncoder;
  * row is left to the general code of {@code CsvLines}, which has the same result for plain rows. Immutable.
  */
 public final class PlainRows {
-    /** Is returned for a row that is not plain. */
-    public static final int NOT_PLAIN = -1;
-
     private static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
     private static final long ONES = 0x0101010101010101L;
     private static final long HIGH_BITS = 0x8080808080808080L;
@@ -61,9 +59,10 @@ public final class PlainRows {
         return add(record, 0, record.length, separator, false, into) != NOT_PLAIN;
     }
 
-    /** Adds the line at an index to a run, if it ends with LF or CR LF before {@code to}. Returns the index of the next line, or {@link #NOT_PLAIN}. */
-    public int addLine(byte[] text, int from, int to, char separator, LineRun into) {
-        return mayBeEmpty(text, from, to, separator) ? NOT_PLAIN : add(text, from, to, separator, true, into);
+    /** Returns the conversion of the lines with a separator. */
+    public PlainLines lines(char separator) {
+        return (text, from, to, into) ->
+                mayBeEmpty(text, from, to, separator) ? NOT_PLAIN : add(text, from, to, separator, true, into);
     }
 
     /** Returns false if the line has more than separators and spaces. */

@@ -31,6 +31,10 @@ public final class LineRun {
         lines = ofFile;
         firstMark = mark;
         firstLine = line;
+        clear();
+    }
+
+    public void clear() {
         size = 0;
         count = 0;
         recordBytes = 0;
@@ -63,6 +67,12 @@ public final class LineRun {
         recordBytes += both;
         largestBytes = Math.max(largestBytes, both);
         lacksKey |= keyBytes < 0;
+    }
+
+    /** Adds a copy of a value. Its key is at an index of the same array. */
+    public void addCopy(byte[] text, int from, int to, int keyAt, int keyBytes) {
+        System.arraycopy(text, from, reserve(to - from), size, to - from);
+        add(keyBytes < 0 ? 0 : size + keyAt - from, keyBytes, to - from);
     }
 
     public int count() {

@@ -7,6 +7,7 @@ import io.splashdam.pipeline.connector.SourceConnector.Repeats;
 import io.splashdam.pipeline.internal.graph.ConnectorDefinition;
 import io.splashdam.pipeline.internal.migration.SourceMigration.Migrated;
 import io.splashdam.pipeline.internal.reset.Request;
+import io.splashdam.pipeline.internal.row.TopicReaders;
 import io.splashdam.pipeline.internal.task.SourceTopic;
 import io.splashdam.pipeline.internal.task.TopicHistory;
 import io.splashdam.streams.engine.log.LogClient;
@@ -109,7 +110,8 @@ final class FormerSources {
             return Optional.empty();
         }
         String topic = connector.topic();
-        SourceConnector.Context former = new SourceTopic(request.graph().isOnlyTable(topic), Repeats.COUNT, null)
+        SourceConnector.Context former = new SourceTopic(
+                        request.graph().isOnlyTable(topic), Repeats.COUNT, TopicReaders.NONE, null)
                 .context(
                         connector.name(),
                         offsets,

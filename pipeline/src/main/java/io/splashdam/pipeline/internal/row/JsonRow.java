@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
@@ -94,12 +95,13 @@ public final class JsonRow {
     @Nullable
     public Object[] read(byte[] object) throws BadRowException {
         @Nullable Object[] values = absent();
-        forEachField(object, (name, value) -> {
+        FieldVisitor keep = (name, value) -> {
             int index = index(name);
             if (index >= 0 && (values[index] == ABSENT || indexes.containsKey(name))) {
                 values[index] = value;
             }
-        });
+        };
+        forEachField(object, name -> index(name) >= 0, keep);
         return values;
     }
 
@@ -114,6 +116,37 @@ public final class JsonRow {
      * @throws BadRowException if the value is not a JSON object, or contains a string that is not valid Unicode
      */
     public static void forEachField(byte[] value, FieldVisitor visitor) throws BadRowException {
+        forEachField(value, name -> true, visitor);
+    }
+
+    /** @param isNeeded returns false for a field that the visitor would ignore */
+    private static void forEachField(byte[] value, Predicate<String> isNeeded, FieldVisitor visitor)
+            throws BadRowException {
+        var plain = new PlainObject();
+        if (!plain.read(value)) {
+            parseFields(value, visitor);
+            return;
+        }
+        for (int field = 0; field < plain.count(); field++) {
+            String name = plain.name(field);
+            if (isNeeded.test(name)) {
+                visitor.visit(name, value(plain, field));
+            }
+        }
+    }
+
+    /** Returns a field of a plain object in the form of a value. */
+    static @Nullable Object value(PlainObject object, int field) {
+        return switch (object.token(field)) {
+            case VALUE_NULL -> null;
+            case VALUE_STRING -> object.text(field);
+            case START_OBJECT, START_ARRAY -> new Nested(object.text(field));
+            default -> new Literal(object.text(field));
+        };
+    }
+
+    /** Does the same with Jackson, for any JSON. */
+    static void parseFields(byte[] value, FieldVisitor visitor) throws BadRowException {
         if (value.length > 0 && value[0] == 0) {
             throw new BadRowException(NO_OBJECT + "; if it has a schema, set schema.registry.url for the pipeline");
         }

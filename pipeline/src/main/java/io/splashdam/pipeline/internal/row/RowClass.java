@@ -68,7 +68,7 @@ record RowClass(Class<?> type, List<String> names, Map<String, Field> typed) {
             List.of(JsonSerialize.class, JsonDeserialize.class, JsonRawValue.class);
 
     /** Describes a field. The reader and the writer convert a single value of its class. */
-    record Field(JavaType javaType, FieldType type, ObjectReader reader, ObjectWriter writer) {}
+    record Field(JavaType javaType, FieldType type, ObjectReader reader, ObjectWriter writer, UsualForm usualForm) {}
 
     /** Returns the class itself, or the permitted classes of a sealed one. Leaves out classes without fields. */
     static List<RowClass> of(Class<?> written, ObjectMapper mapper) {
@@ -78,17 +78,23 @@ record RowClass(Class<?> type, List<String> names, Map<String, Field> typed) {
                 classes.addAll(of(permitted, mapper));
             }
         }
-        ValueSerializer<?> serializer = serializer(mapper, mapper.constructType(written));
-        if (serializer != null && serializer.properties().hasNext()) {
-            List<String> names = new ArrayList<>();
+        List<PropertyWriter> properties = propertiesOf(mapper.constructType(written), mapper);
+        if (!properties.isEmpty()) {
             Map<String, Field> typed = new LinkedHashMap<>();
-            serializer.properties().forEachRemaining(property -> {
-                names.add(property.getName());
-                field(property, mapper).ifPresent(field -> typed.put(property.getName(), field));
-            });
-            classes.add(new RowClass(written, names, typed));
+            properties.forEach(
+                    property -> field(property, mapper).ifPresent(field -> typed.put(property.getName(), field)));
+            classes.add(new RowClass(
+                    written, properties.stream().map(PropertyWriter::getName).toList(), typed));
         }
         return classes;
+    }
+
+    static List<PropertyWriter> propertiesOf(JavaType type, ObjectMapper mapper) {
+        List<PropertyWriter> properties = new ArrayList<>();
+        if (serializer(mapper, type) instanceof ValueSerializer<?> serializer) {
+            serializer.properties().forEachRemaining(properties::add);
+        }
+        return properties;
     }
 
     private static Optional<Field> field(PropertyWriter property, ObjectMapper mapper) {
@@ -103,7 +109,15 @@ record RowClass(Class<?> type, List<String> names, Map<String, Field> typed) {
             return Optional.empty();
         }
         ObjectReader reader = hasFormat ? timeReader(content, format) : mapper.readerFor(content);
-        return typeOf(content, mapper).map(type -> new Field(content, type, reader, mapper.writerFor(content)));
+        return typeOf(content, mapper).map(type -> {
+            ObjectWriter writer = mapper.writerFor(content);
+            UsualForm usual = hasFormat ? UsualForm.NONE : UsualForm.of(boxed(content), reader, writer);
+            return new Field(content, type, reader, writer, usual);
+        });
+    }
+
+    private static Class<?> boxed(JavaType type) {
+        return type.isPrimitive() ? ClassUtil.wrapperType(type.getRawClass()) : type.getRawClass();
     }
 
     /** A database would read {@code 01/02/2026}, or a time without a zone, by its own rules. It therefore gets ISO 8601. */
@@ -127,7 +141,7 @@ record RowClass(Class<?> type, List<String> names, Map<String, Field> typed) {
         if (used == null || usual == null || used.getClass() != usual.getClass()) {
             return Optional.empty();
         }
-        Class<?> raw = type.isPrimitive() ? ClassUtil.wrapperType(type.getRawClass()) : type.getRawClass();
+        Class<?> raw = boxed(type);
         if (TYPES.containsKey(raw)) {
             return Optional.of(TYPES.get(raw));
         }

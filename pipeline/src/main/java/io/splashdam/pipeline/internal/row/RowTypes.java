@@ -1,28 +1,20 @@
 package io.splashdam.pipeline.internal.row;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.splashdam.pipeline.connector.FieldType;
 import io.splashdam.pipeline.connector.FieldType.Kind;
-import io.splashdam.pipeline.internal.row.JsonRow.Literal;
-import io.splashdam.pipeline.internal.row.JsonRow.Nested;
 import io.splashdam.pipeline.internal.row.RowClass.Field;
 import io.splashdam.streams.engine.pipeline.SerdeFormat;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.HexFormat;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.core.JacksonException;
-import tools.jackson.core.io.JsonStringEncoder;
 
 /**
  * Gives the JSON objects of a topic the types of their class (docs/internals/design/databases.md). Owned by the thread
@@ -33,20 +25,15 @@ import tools.jackson.core.io.JsonStringEncoder;
  */
 public final class RowTypes {
     private static final int MAX_CACHED_SHAPES = 1000;
-    private static final int MAX_CHARS_SHOWN = 60;
-    private static final int SAFE_DIGITS_OF_INT = 9;
-    private static final int SAFE_DIGITS_OF_LONG = 18;
-    private static final Pattern NESTED = Pattern.compile("[\\[{]");
 
     private final List<RowClass> classes = new ArrayList<>();
     private final boolean isChosenByFields;
     private final Map<List<String>, Shape> shapes = new HashMap<>();
     private final Map<String, FieldType> typesInTopic = new LinkedHashMap<>();
-
-    /** Consecutive rows often have the same day or constant, and Jackson then converts it once. */
-    private final Map<Field, Conversion> lastConversions = new IdentityHashMap<>();
-
-    private record Conversion(Object value, Object result) {}
+    private final Map<Field, FieldConversion> conversions = new IdentityHashMap<>();
+    private final PlainObject plain = new PlainObject();
+    private final Layouts<Shape> layouts = new Layouts<>(plain, this::cachedShape);
+    private final TextBuffer json = new TextBuffer();
 
     /** Holds a key or a value in the form that a sink gets, and the types of its fields. */
     // Instances are never compared.
@@ -56,9 +43,19 @@ public final class RowTypes {
     /**
      * Holds what is known about the objects with one list of names.
      *
+     * @param conversions one for each name; null for a field without a type
      * @param ofSiblings the fields that only the other members of a sealed type have
      */
-    private record Shape(Map<String, Field> fields, Map<String, FieldType> types, List<String> ofSiblings) {}
+    private record Shape(
+            List<String> names,
+            List<@Nullable FieldConversion> conversions,
+            Map<String, FieldType> types,
+            List<String> ofSiblings) {
+        String jsonOf(int index, @Nullable Object value) throws BadRowException {
+            FieldConversion conversion = conversions.get(index);
+            return FieldConversion.jsonOf(conversion == null ? value : conversion.convert(names.get(index), value));
+        }
+    }
 
     /** Creates the types for what some serdes write. There are none if the class of any serde is unknown. */
     public RowTypes(List<SerdeFormat> writers) {
@@ -109,10 +106,44 @@ public final class RowTypes {
         if (classes.isEmpty()) {
             return new Typed(object, Map.of());
         }
+        json.clear();
+        return plain.read(object) ? convertPlain(object, isKey) : convertAny(object, isKey);
+    }
+
+    /** Most objects have been written by their class, and are returned as they are. */
+    private Typed convertPlain(byte[] object, boolean isKey) throws BadRowException {
+        Shape shape = layouts.current();
+        int kept = 0;
+        while (kept < plain.count() && isKept(kept, shape)) {
+            kept++;
+        }
+        if (kept == plain.count() && !plain.hasSpaces() && (isKey || shape.ofSiblings.isEmpty())) {
+            return new Typed(object, shape.types);
+        }
+        for (int i = 0; i < plain.count(); i++) {
+            json.write(i == 0 ? '{' : ',');
+            json.write(object, plain.nameFrom(i) - 1, plain.nameTo(i) - plain.nameFrom(i) + 2);
+            json.write(':');
+            if (i < kept || isKept(i, shape)) {
+                int from = plain.valueFrom(i) - (plain.isString(i) ? 1 : 0);
+                json.write(object, from, plain.end(i) - from);
+            } else {
+                json.write(shape.jsonOf(i, JsonRow.value(plain, i)));
+            }
+        }
+        return finish(shape, isKey);
+    }
+
+    private boolean isKept(int index, Shape shape) {
+        FieldConversion conversion = shape.conversions.get(index);
+        return !plain.hasEscapes(index) && (conversion == null || conversion.keeps(plain, index));
+    }
+
+    private Typed convertAny(byte[] object, boolean isKey) throws BadRowException {
         List<String> names = new ArrayList<>();
         List<@Nullable Object> values = new ArrayList<>();
         try {
-            JsonRow.forEachField(object, (name, value) -> {
+            JsonRow.parseFields(object, (name, value) -> {
                 names.add(name);
                 values.add(value);
             });
@@ -120,25 +151,31 @@ public final class RowTypes {
             // The sink reports this, with the remedy for its target.
             return new Typed(object, Map.of());
         }
+        Shape shape = cachedShape(names);
+        for (int i = 0; i < names.size(); i++) {
+            append(names.get(i), shape.jsonOf(i, values.get(i)));
+        }
+        return finish(shape, isKey);
+    }
+
+    private Typed finish(Shape shape, boolean isKey) {
+        if (!isKey) {
+            shape.ofSiblings.forEach(name -> append(name, "null"));
+        }
+        json.write(json.size() == 0 ? "{}" : "}");
+        return new Typed(json.toBytes(), shape.types);
+    }
+
+    private void append(String name, String value) {
+        json.write(json.size() == 0 ? '{' : ',');
+        json.write(FieldConversion.jsonOf(name) + ':' + value);
+    }
+
+    private Shape cachedShape(List<String> names) {
         if (shapes.size() > MAX_CACHED_SHAPES) {
             shapes.clear();
         }
-        Shape shape = shapes.computeIfAbsent(names, this::shape);
-        StringBuilder json = new StringBuilder(2 * object.length).append('{');
-        for (int i = 0; i < names.size(); i++) {
-            String name = names.get(i);
-            append(name, convert(name, values.get(i), shape.fields().get(name)), json);
-        }
-        if (!isKey) {
-            shape.ofSiblings().forEach(name -> append(name, null, json));
-        }
-        json.append('}');
-        return new Typed(json.toString().getBytes(UTF_8), shape.types());
-    }
-
-    private static void append(String name, @Nullable Object value, StringBuilder json) {
-        appendValue(name, json.length() > 1 ? json.append(',') : json);
-        appendValue(value, json.append(':'));
+        return shapes.computeIfAbsent(names, this::shape);
     }
 
     private Shape shape(List<String> names) {
@@ -162,7 +199,12 @@ public final class RowTypes {
             types.put(JsonRow.CLASS_FIELD, FieldType.of(Kind.TEXT));
         }
         fields.forEach((name, field) -> types.put(name, field.type()));
-        return new Shape(fields, Collections.unmodifiableMap(types), ofSiblings);
+        List<@Nullable FieldConversion> ofNames = new ArrayList<>();
+        for (String name : names) {
+            Field field = fields.get(name);
+            ofNames.add(field == null ? null : conversions.computeIfAbsent(field, FieldConversion::new));
+        }
+        return new Shape(names, ofNames, Collections.unmodifiableMap(types), ofSiblings);
     }
 
     private List<RowClass> siblingsOf(List<RowClass> members) {
@@ -195,82 +237,5 @@ public final class RowTypes {
                 .distinct()
                 .count();
         return classCount == 1 ? candidates.get(0) : Optional.empty();
-    }
-
-    /** Returns a value of {@link JsonRow}, or a literal with any JSON. */
-    private @Nullable Object convert(String name, @Nullable Object value, @Nullable Field field)
-            throws BadRowException {
-        if (field == null || value == null || isInItsForm(value, field)) {
-            return value;
-        }
-        if (value instanceof String text && isShortInteger(text, field)) {
-            return new Literal(text);
-        }
-        Conversion last = lastConversions.get(field);
-        if (last == null || !last.value.equals(value)) {
-            last = new Conversion(value, convertWithJackson(name, value, field));
-            lastConversions.put(field, last);
-        }
-        return last.result;
-    }
-
-    private static Object convertWithJackson(String name, Object value, Field field) throws BadRowException {
-        String json = appendValue(value, new StringBuilder()).toString();
-        try {
-            boolean containsJson = field.type().kind() == Kind.JSON
-                    && NESTED.matcher(value.toString()).lookingAt();
-            Object read = field.reader().readValue(containsJson ? value.toString() : json);
-            return read instanceof byte[] bytes
-                    ? "\\x" + HexFormat.of().formatHex(bytes)
-                    : new Literal(field.writer().writeValueAsString(read));
-        } catch (JacksonException e) {
-            String shown = json.length() <= MAX_CHARS_SHOWN ? json : json.substring(0, MAX_CHARS_SHOWN) + "…";
-            throw new BadRowException("the field " + name + " has " + shown + ", which is no "
-                    + field.javaType().getRawClass().getSimpleName()
-                    + "; correct the value, or the class of the field");
-        }
-    }
-
-    private static boolean isInItsForm(Object value, Field field) {
-        if (value instanceof Literal literal) {
-            return switch (field.type().kind()) {
-                case BOOLEAN -> literal.isBoolean();
-                // pandas writes 5.0, which PostgreSQL does not accept as an integer.
-                case INT, LONG, BIGINTEGER -> isInteger(literal.text());
-                case BIGDECIMAL -> !literal.isBoolean();
-                default -> false;
-            };
-        }
-        return value instanceof Nested || field.javaType().hasRawClass(String.class);
-    }
-
-    private static boolean isInteger(String literal) {
-        for (int i = literal.startsWith("-") ? 1 : 0; i < literal.length(); i++) {
-            if (literal.charAt(i) < '0' || literal.charAt(i) > '9') {
-                return false;
-            }
-        }
-        return true;
-    }
-
-    /** Returns true for digits without a leading zero that are too few to exceed the field, if that is an int or a long. */
-    private static boolean isShortInteger(String text, Field field) {
-        boolean isInt =
-                field.javaType().hasRawClass(int.class) || field.javaType().hasRawClass(Integer.class);
-        int maxDigits = field.type().kind() == Kind.LONG ? SAFE_DIGITS_OF_LONG : isInt ? SAFE_DIGITS_OF_INT : 0;
-        boolean isInteger =
-                !text.isEmpty() && text.length() <= maxDigits && (text.length() == 1 || text.charAt(0) != '0');
-        for (int i = 0; isInteger && i < text.length(); i++) {
-            isInteger = text.charAt(i) >= '0' && text.charAt(i) <= '9';
-        }
-        return isInteger;
-    }
-
-    private static StringBuilder appendValue(@Nullable Object value, StringBuilder json) {
-        if (value instanceof String text) {
-            JsonStringEncoder.getInstance().quoteAsString(text, json.append('"'));
-            return json.append('"');
-        }
-        return json.append(value);
     }
 }

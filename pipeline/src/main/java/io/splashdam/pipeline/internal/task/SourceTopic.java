@@ -9,6 +9,8 @@ import io.splashdam.pipeline.internal.graph.PartGraph;
 import io.splashdam.pipeline.internal.graph.PipelineDefinition;
 import io.splashdam.pipeline.internal.index.IndexDirectory;
 import io.splashdam.pipeline.internal.index.IndexedHistory;
+import io.splashdam.pipeline.internal.row.ReadTopic;
+import io.splashdam.pipeline.internal.row.TopicReaders;
 import io.splashdam.streams.engine.log.HostBroker;
 import io.splashdam.streams.engine.log.LogClient;
 import java.nio.file.Path;
@@ -23,9 +25,12 @@ import org.jspecify.annotations.Nullable;
  * @param index null if this machine has no place for an index of the topic
  */
 public record SourceTopic(
-        boolean isTable, Repeats repeats, @Nullable IndexDirectory index) {
+        boolean isTable,
+        Repeats repeats,
+        TopicReaders readers,
+        @Nullable IndexDirectory index) {
     /** Describes a topic whose readers are unknown. */
-    public static final SourceTopic UNKNOWN = new SourceTopic(false, Repeats.COUNT, null);
+    public static final SourceTopic UNKNOWN = new SourceTopic(false, Repeats.COUNT, TopicReaders.NONE, null);
 
     /** Describes the topic of a source of a pipeline. This can ask the targets of the sinks that read the topic. */
     public static SourceTopic of(ConnectorDefinition source, PipelineDefinition pipeline, LogClient logClient) {
@@ -36,17 +41,29 @@ public record SourceTopic(
         IndexDirectory index =
                 state == null ? null : new IndexDirectory(state.resolve(pipeline.id() + "@" + source.name()));
         PartGraph graph = pipeline.graph();
-        return new SourceTopic(graph.isOnlyTable(source.topic()), graph.repeatsIn(source.topic()), index);
+        return new SourceTopic(
+                graph.isOnlyTable(source.topic()),
+                graph.repeatsIn(source.topic()),
+                graph.valueReadersOf(source.topic()),
+                index);
     }
 
     /** Returns the parameters for opening a source. */
     public Context context(
             String source, Map<String, String> offsets, boolean isOnce, TopicHistory topic, Runnable wakeUp) {
-        SourceHistory history = index == null ? topic : new Indexed(topic, index);
+        SourceHistory history = index == null ? new Known(topic, readers) : new Indexed(topic, readers, index);
         return new Context(source, offsets, isOnce, isTable, repeats, history, wakeUp);
     }
 
-    private record Indexed(TopicHistory topic, IndexDirectory directory) implements IndexedHistory {
+    private record Known(TopicHistory topic, TopicReaders readers) implements ReadTopic {
+        @Override
+        public void read(long fromMs, Predicate<SourceRecord> receiver) {
+            topic.read(fromMs, receiver);
+        }
+    }
+
+    private record Indexed(TopicHistory topic, TopicReaders readers, IndexDirectory directory)
+            implements IndexedHistory, ReadTopic {
         @Override
         public void read(long fromMs, Predicate<SourceRecord> receiver) {
             topic.read(fromMs, receiver);

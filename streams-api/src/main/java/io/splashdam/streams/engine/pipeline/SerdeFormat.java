@@ -6,6 +6,7 @@ import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.serde.Codecs;
 import io.splashdam.streams.engine.serde.JsonClass;
 import io.splashdam.streams.engine.serde.StandardCodecs;
+import io.splashdam.streams.engine.values.InstantText;
 import io.splashdam.streams.engine.values.JsonFactories;
 import io.splashdam.streams.engine.values.SealedJson;
 import io.splashdam.streams.engine.values.SealedTypes;
@@ -55,6 +56,16 @@ public final class SerdeFormat {
     /** Returns the other members of the sealed types to which a class belongs. */
     public static List<Class<?>> siblingsOf(Class<?> member) {
         return SealedTypes.siblings(member);
+    }
+
+    /** Returns true if a range of bytes is the text that the default mapper writes for an {@code Instant}. */
+    public static boolean isWrittenInstant(byte[] text, int from, int to) {
+        return InstantText.isFormatted(text, from, to - from);
+    }
+
+    /** Does the same for a {@code LocalDateTime}. */
+    public static boolean isWrittenLocalDateTime(byte[] text, int from, int to) {
+        return InstantText.isFormattedWithoutZone(text, from, to - from);
     }
 
     /** Returns the one class that is written as JSON, or null if the serde writes anything else. */

@@ -100,8 +100,17 @@ public final class LineHeader {
 
         /** @param markStart precedes the number in each mark */
         public MarkedLines(String markStart, String file) {
+            this(markStart, file, "");
+        }
+
+        /** Returns the headers of {@link LineHeader#ofRow}. */
+        public static MarkedLines ofRows(String markStart, String file) {
+            return new MarkedLines(markStart, file, ROW);
+        }
+
+        private MarkedLines(String markStart, String file, String beforeNumber) {
             this.markStart = markStart.getBytes(UTF_8);
-            this.file = (MARK_END + file + ':').getBytes(UTF_8);
+            this.file = (MARK_END + file + ':' + beforeNumber).getBytes(UTF_8);
             this.text = new byte[this.markStart.length + this.file.length + 2 * MAX_DIGITS];
         }
 

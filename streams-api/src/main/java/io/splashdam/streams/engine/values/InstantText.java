@@ -2,10 +2,12 @@ package io.splashdam.streams.engine.values;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,9 +36,23 @@ public final class InstantText {
         put(time.getMinute(), text, 16);
         put(time.getSecond(), text, POINT);
         put(nanos, text, POINT + 10);
-        int end = POINT + (nanos == 0 ? 0 : nanos % 1_000_000 == 0 ? 4 : nanos % 1_000 == 0 ? 7 : 10);
+        int end = indexOfZone(nanos);
         text[end] = 'Z';
         return new String(text, 0, end + 1);
+    }
+
+    /** Has the result of {@code ISO_LOCAL_DATE_TIME} for the time in UTC. */
+    public static String formatWithoutZone(Instant instant) {
+        String text = format(instant);
+        int end = text.length() - 1;
+        while (instant.getNano() != 0 && text.charAt(end - 1) == '0') {
+            end--;
+        }
+        return text.substring(0, end);
+    }
+
+    private static int indexOfZone(int nanos) {
+        return POINT + (nanos == 0 ? 0 : nanos % 1_000_000 == 0 ? 4 : nanos % 1_000 == 0 ? 7 : 10);
     }
 
     /** Has the result of {@link LocalDate#toString}. */
@@ -93,16 +109,52 @@ public final class InstantText {
         return Instant.ofEpochSecond(days * 86_400 + hour * 3_600 + minute * 60 + second, nanos);
     }
 
+    /** Returns true if a range of bytes has the usual form, with as many digits as {@link #format(Instant)} writes. */
+    public static boolean isFormatted(byte[] text, int at, int length) {
+        int nanos = nanosIfValid(text, at, length);
+        return nanos >= 0 && length == indexOfZone(nanos) + 1;
+    }
+
+    /** Returns true if a range of bytes is a result of {@code ISO_LOCAL_DATE_TIME}, whose fraction does not end with a zero. */
+    public static boolean isFormattedWithoutZone(byte[] text, int at, int length) {
+        return nanosIfValid(withZone(text, at, length), 0, length + 1) >= 0
+                && (length == POINT || text[at + length - 1] != '0');
+    }
+
+    private static int nanosIfValid(byte[] text, int at, int length) {
+        try {
+            return parseUsual(text, at, length) instanceof Instant instant ? instant.getNano() : -1;
+        } catch (DateTimeException e) {
+            return -1;
+        }
+    }
+
+    /** Reads a time without a zone as one in UTC. Otherwise like {@link #parseUsual(byte[], int, int)}. */
+    public static @Nullable Instant parseUsualWithoutZone(byte[] text, int at, int length) {
+        return parseUsual(withZone(text, at, length), 0, length + 1);
+    }
+
+    private static byte[] withZone(byte[] text, int at, int length) {
+        byte[] copy = Arrays.copyOfRange(text, at, at + length + 1);
+        copy[length] = 'Z';
+        return copy;
+    }
+
     /** Returns null unless the text is a date such as {@code 2026-03-01}. Throws a {@code DateTimeException} if that day does not exist. */
     public static @Nullable LocalDate parseUsualDate(String text) {
         byte[] bytes = text.getBytes(ISO_8859_1);
-        if (bytes.length != DATE_FORM.length() || bytes[4] != '-' || bytes[7] != '-') {
+        return parseUsualDate(bytes, 0, bytes.length);
+    }
+
+    /** Does the same for a range of ASCII bytes. */
+    public static @Nullable LocalDate parseUsualDate(byte[] text, int at, int length) {
+        if (length != DATE_FORM.length() || text[at + 4] != '-' || text[at + 7] != '-') {
             return null;
         }
-        int century = twoDigits(bytes, 0);
-        int year = twoDigits(bytes, 2);
-        int month = twoDigits(bytes, 5);
-        int day = twoDigits(bytes, 8);
+        int century = twoDigits(text, at);
+        int year = twoDigits(text, at + 2);
+        int month = twoDigits(text, at + 5);
+        int day = twoDigits(text, at + 8);
         return (century | year | month | day) < 0 ? null : LocalDate.of(100 * century + year, month, day);
     }
 

@@ -13,6 +13,8 @@ final class Reasons {
 
     static final String WORKBOOK = "is a workbook of a spreadsheet; save it as CSV";
 
+    static final String NOT_CLOSED = "not JSON: the object has a quote, brace or bracket that is not closed";
+
     static final String REST_OF_LINE =
             "; correct it, because skipping an object that is not closed skips the rest of its line";
 

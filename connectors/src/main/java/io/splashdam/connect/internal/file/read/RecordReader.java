@@ -10,7 +10,10 @@ import io.splashdam.connect.internal.format.PathFields;
 import io.splashdam.connect.internal.format.TextEncoding;
 import io.splashdam.connect.internal.parse.AmbiguousNumbers;
 import io.splashdam.connect.internal.parse.CsvColumns;
+import io.splashdam.connect.internal.parse.DamagedElements;
 import io.splashdam.connect.internal.parse.JsonElements;
+import io.splashdam.connect.internal.parse.PlainJson;
+import io.splashdam.connect.internal.parse.PlainLines;
 import io.splashdam.connect.internal.parse.PlainRows;
 import io.splashdam.pipeline.connector.SourceOutput;
 import io.splashdam.pipeline.connector.SourceRecord;
@@ -435,9 +438,7 @@ public final class RecordReader implements AutoCloseable {
                 && !text.endsLinesWithCr();
         if (!isUsual
                 || !pathFields.isEmpty()
-                || !(format instanceof CsvLines csv
-                        && columns instanceof CsvColumns names
-                        && names.plainRows() instanceof PlainRows rows)
+                || !(plainLines() instanceof PlainLines rows)
                 || !(marks != null && markedLines != null && marks.nextId() instanceof LongSupplier ids)
                 || !output.takesRuns()) {
             return false;
@@ -445,7 +446,7 @@ public final class RecordReader implements AutoCloseable {
         LineRun lines = run == null ? new LineRun(RUN_LINES) : run;
         run = lines;
         lines.begin(markedLines, ids.getAsLong(), line);
-        int end = convert(rows, csv.separator(), maxBytes, lines);
+        int end = convert(rows, maxBytes, lines);
         boolean isAmbiguous = hasSemicolons && AmbiguousNumbers.mayOccurIn(lines.bytes(), 0, lines.size());
         if (lines.count() == 0 || isAmbiguous || !output.offerAll(sourcePartition, lines)) {
             singleUntil = position + end - buffer.at();
@@ -455,14 +456,20 @@ public final class RecordReader implements AutoCloseable {
         return true;
     }
 
+    private @Nullable PlainLines plainLines() {
+        if (format instanceof CsvLines csv && columns instanceof CsvColumns names) {
+            return names.plainRows() instanceof PlainRows rows ? rows.lines(csv.separator()) : null;
+        }
+        return format instanceof JsonLines json ? new PlainJson(json.key()) : null;
+    }
+
     /** Fills a run from the buffer, and returns the index after its last line. */
-    private int convert(PlainRows rows, char separator, long maxBytes, LineRun into) {
+    private int convert(PlainLines rows, long maxBytes, LineRun into) {
         int maxLineBytes = Math.min(MAX_RUN_LINE_BYTES, settings.maxRecordBytes());
         int at = buffer.at();
         while (!into.isFull() && at - buffer.at() < maxBytes) {
-            int next = rows.addLine(
-                    buffer.bytes(), at, at + Math.min(maxLineBytes, buffer.filled() - at), separator, into);
-            if (next == PlainRows.NOT_PLAIN) {
+            int next = rows.addLine(buffer.bytes(), at, at + Math.min(maxLineBytes, buffer.filled() - at), into);
+            if (next == PlainLines.NOT_PLAIN) {
                 break;
             }
             at = next;
@@ -488,7 +495,7 @@ public final class RecordReader implements AutoCloseable {
                     output.offer(sourcePartition, recordOf(pathFields.addTo(parsed)), this::place);
                 }
             } catch (BadFormat e) {
-                if (beginsToSplitLines(text, end)) {
+                if (beginsToSplitLines(text, end) || cutsDamagedElement(text, end, output, sourcePartition)) {
                     return;
                 }
                 int lineEnd = e.isUnterminated() ? text.end(LINES, bytes, at, end) : -1;
@@ -562,9 +569,24 @@ public final class RecordReader implements AutoCloseable {
         return isJoined;
     }
 
+    /** Passes on only the first object of a line, and returns true, if it is not closed and further ones follow before an index. */
+    private boolean cutsDamagedElement(TextEncoding text, int to, SourceOutput output, String sourcePartition) {
+        int units = settings.format() instanceof JsonLines
+                ? DamagedElements.endOfFirst(text.asAscii(buffer.bytes(), buffer.at(), to))
+                : DamagedElements.NONE;
+        if (units != DamagedElements.NONE) {
+            int end = buffer.at() + units * text.unitBytes();
+            output.reject(
+                    sourcePartition, place(), Arrays.copyOfRange(buffer.bytes(), buffer.at(), end), Reasons.NOT_CLOSED);
+            take(end, 0);
+        }
+        return units != DamagedElements.NONE;
+    }
+
     /** Begins to skip a record that is too long. If it may have taken other lines, as after an unclosed quote, only the first is rejected. */
     private void cutTooLong(TextEncoding text, SourceOutput output, String sourcePartition) {
-        if (beginsToSplitLines(text, buffer.filled())) {
+        if (beginsToSplitLines(text, buffer.filled())
+                || cutsDamagedElement(text, buffer.filled(), output, sourcePartition)) {
             return;
         }
         byte[] bytes = buffer.bytes();

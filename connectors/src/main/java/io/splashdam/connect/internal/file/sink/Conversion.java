@@ -6,23 +6,22 @@ import io.splashdam.broker.storage.DiskLocation;
 import io.splashdam.connect.format.RecordFormat.BadFormat;
 import io.splashdam.connect.internal.file.sink.FileSinkOptions.Format;
 import io.splashdam.connect.internal.file.sink.Written.Entry;
+import io.splashdam.connect.internal.format.ColumnReader;
 import io.splashdam.connect.internal.format.Columns;
 import io.splashdam.connect.internal.format.CsvWriter;
 import io.splashdam.connect.internal.format.RowWriter;
-import java.io.BufferedInputStream;
+import io.splashdam.pipeline.internal.row.TextBuffer;
 import java.io.BufferedOutputStream;
-import java.io.DataInputStream;
-import java.io.EOFException;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
-import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -42,12 +41,13 @@ import java.util.stream.Stream;
 final class Conversion {
     private static final int HEADER_BYTES = 1 + Integer.BYTES;
     private static final int MAX_RUN_BYTES = 1 << 20;
+    private static final int WINDOW_BYTES = 64 << 10;
 
     /** Adjacent records of one folder. They take at most 28 bytes of the heap each, and are limited by {@code roll.bytes}. */
     private record Run(long position, int bytes) {}
 
     private interface Values {
-        void write(byte[] value) throws IOException, BadFormat;
+        void write(byte[] bytes, int from, int to) throws IOException, BadFormat;
     }
 
     private final FileChannel open;
@@ -68,15 +68,14 @@ final class Conversion {
         this.runsByFolder = index(entry.bytes());
     }
 
-    /** Returns the bytes of a record in the open file. */
-    static byte[] frame(String folder, byte[] value) {
-        byte[] name = folder.getBytes(UTF_8);
-        ByteBuffer frame = ByteBuffer.allocate(HEADER_BYTES + name.length + value.length);
-        return frame.put((byte) name.length)
-                .putInt(value.length)
-                .put(name)
-                .put(value)
-                .array();
+    /** Writes a record of the open file. */
+    static void frame(byte[] folder, byte[] value, TextBuffer to) {
+        to.write(folder.length);
+        for (int shift = Integer.SIZE - Byte.SIZE; shift >= 0; shift -= Byte.SIZE) {
+            to.write(value.length >>> shift);
+        }
+        to.write(folder);
+        to.write(value);
     }
 
     /** Loads the writer of a format with columns. */
@@ -127,27 +126,50 @@ final class Conversion {
 
     private Map<String, List<Run>> index(long validBytes) throws IOException {
         Map<String, List<Run>> folders = new TreeMap<>();
-        DataInputStream in = new DataInputStream(new BufferedInputStream(Channels.newInputStream(open.position(0))));
-        try {
-            for (long position = 0; position < validBytes; ) {
-                int folderBytes = in.readByte();
-                int valueBytes = in.readInt();
-                List<Run> runs = folders.computeIfAbsent(
-                        new String(in.readNBytes(folderBytes), UTF_8), any -> new ArrayList<>());
-                in.skipNBytes(valueBytes);
-                int bytes = HEADER_BYTES + folderBytes + valueBytes;
-                Run last = runs.isEmpty() ? null : runs.getLast();
-                if (last != null && last.position() + last.bytes() == position && last.bytes() < MAX_RUN_BYTES) {
-                    runs.set(runs.size() - 1, new Run(last.position(), last.bytes() + bytes));
-                } else {
-                    runs.add(new Run(position, bytes));
-                }
-                position += bytes;
+        ByteBuffer window = ByteBuffer.allocate(WINDOW_BYTES).limit(0);
+        byte[] folder = {};
+        long runStart = 0;
+        long position = 0;
+        while (position < validBytes) {
+            if (window.remaining() < HEADER_BYTES + Byte.MAX_VALUE) {
+                readFully(window.clear().limit((int) Math.min(WINDOW_BYTES, validBytes - position)), position);
             }
-        } catch (EOFException e) {
-            throw new IOException("another program has changed " + name, e);
+            int folderAt = window.position() + HEADER_BYTES;
+            int folderBytes = folderAt > window.limit() ? -1 : window.get();
+            int valueBytes = folderBytes < 0 ? -1 : window.getInt();
+            long end = position + HEADER_BYTES + folderBytes + valueBytes;
+            if (valueBytes < 0 || end > validBytes) {
+                throw new IOException("another program has changed " + name);
+            }
+            boolean isSameFolder =
+                    Arrays.equals(folder, 0, folder.length, window.array(), folderAt, folderAt + folderBytes);
+            if (!isSameFolder || position - runStart >= MAX_RUN_BYTES) {
+                addRun(folders, folder, runStart, position);
+                folder = Arrays.copyOfRange(window.array(), folderAt, folderAt + folderBytes);
+                runStart = position;
+            }
+            window.position((int) Math.min(window.limit(), (long) folderAt + folderBytes + valueBytes));
+            position = end;
         }
+        addRun(folders, folder, runStart, position);
         return folders;
+    }
+
+    private static void addRun(Map<String, List<Run>> folders, byte[] folder, long start, long end) {
+        if (end > start) {
+            folders.computeIfAbsent(new String(folder, UTF_8), any -> new ArrayList<>())
+                    .add(new Run(start, (int) (end - start)));
+        }
+    }
+
+    /** Fills a buffer up to its limit, and flips it. */
+    private void readFully(ByteBuffer buffer, long position) throws IOException {
+        while (buffer.hasRemaining()) {
+            if (open.read(buffer, position + buffer.position()) < 0) {
+                throw new IOException("another program has changed " + name);
+            }
+        }
+        buffer.flip();
     }
 
     /** Returns the folders of the records. The name is empty if the sink has no folders. */
@@ -158,14 +180,15 @@ final class Conversion {
     /** Writes the final file of a folder, and leaves its stream open. */
     void write(String folder, OutputStream file) throws IOException {
         List<Run> runs = Objects.requireNonNull(runsByFolder.get(folder));
-        OutputStream out = new BufferedOutputStream(file);
+        OutputStream out = new BufferedOutputStream(file, WINDOW_BYTES);
         if (format.hasColumns()) {
             try (RowWriter rows = writerOf(format, escapesFormulas).open(out, columns.types())) {
-                read(runs, value -> rows.write(columns.row(value)));
+                var reader = new ColumnReader(columns);
+                read(runs, (bytes, from, to) -> rows.write(reader.convert(bytes, from, to)));
             }
         } else {
-            read(runs, value -> {
-                out.write(value);
+            read(runs, (bytes, from, to) -> {
+                out.write(bytes, from, to - from);
                 out.write('\n');
             });
         }
@@ -174,18 +197,14 @@ final class Conversion {
 
     private void read(List<Run> runs, Values to) throws IOException {
         try {
+            ByteBuffer frames =
+                    ByteBuffer.allocate(runs.stream().mapToInt(Run::bytes).max().orElse(0));
             for (Run run : runs) {
-                ByteBuffer frames = ByteBuffer.allocate(run.bytes());
+                readFully(frames.clear().limit(run.bytes()), run.position());
                 while (frames.hasRemaining()) {
-                    if (open.read(frames, run.position() + frames.position()) < 0) {
-                        throw new IOException("another program has changed " + name);
-                    }
-                }
-                for (frames.flip(); frames.hasRemaining(); ) {
-                    int folderBytes = frames.get();
-                    byte[] value = new byte[frames.getInt()];
-                    frames.position(frames.position() + folderBytes).get(value);
-                    to.write(value);
+                    int from = frames.position() + HEADER_BYTES + frames.get();
+                    int end = from + frames.getInt();
+                    to.write(frames.position(end).array(), from, end);
                 }
             }
         } catch (BadFormat e) {

@@ -17,7 +17,7 @@ import io.splashdam.pipeline.connector.RewindableSinkConnector.RewindableSink;
 import io.splashdam.pipeline.connector.SinkConnector;
 import io.splashdam.pipeline.connector.SinkRecord;
 import io.splashdam.pipeline.internal.remedy.PipelineRemedies;
-import java.io.ByteArrayOutputStream;
+import io.splashdam.pipeline.internal.row.TextBuffer;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -263,7 +263,7 @@ public final class FileSinkWriter implements RewindableSink, BufferingSink {
     @Override
     public void write(List<SinkRecord> records, Map<TopicPartition, Long> nextOffsets)
             throws IOException, RejectedRecords {
-        Map<TopicPartition, ByteArrayOutputStream> contents = new LinkedHashMap<>();
+        Map<TopicPartition, TextBuffer> contents = new LinkedHashMap<>();
         Map<TopicPartition, Long> first = new HashMap<>();
         Map<SinkRecord, String> reasons = new IdentityHashMap<>();
         List<ColumnChange> changes = new ArrayList<>();
@@ -276,9 +276,7 @@ public final class FileSinkWriter implements RewindableSink, BufferingSink {
             Columns previous = columns;
             try {
                 columns = encoder.encode(
-                        record,
-                        columns,
-                        contents.computeIfAbsent(record.partition(), any -> new ByteArrayOutputStream()));
+                        record, columns, contents.computeIfAbsent(record.partition(), any -> new TextBuffer()));
             } catch (BadFormat e) {
                 reasons.put(record, String.valueOf(e.getMessage()));
             }
@@ -305,7 +303,7 @@ public final class FileSinkWriter implements RewindableSink, BufferingSink {
                                 sink.extension() + (isReplacement ? SinkFiles.NEW : ""),
                                 encoder.isConverted() ? sink.format() : null)
                         : Objects.requireNonNull(lastFiles.get(partition));
-                lock.append(entry, content.getValue().toByteArray());
+                lock.append(entry, content.getValue().toBytes());
                 lastFiles.put(
                         partition, entry.plus(content.getValue().size(), nextOffsets.getOrDefault(partition, 0L)));
             }

@@ -57,7 +57,7 @@ final class PostgresText {
         String type = column.column().typeName();
         int code = column.column().type();
         checkCharacters(column, value.toString());
-        if (kind == Kind.JSON && value instanceof String text && type.matches("jsonb?")) {
+        if (kind == Kind.JSON && value instanceof String text && (type.equals("json") || type.equals("jsonb"))) {
             // A text of a union is a JSON string, and not a document.
             return '"' + new String(JsonStringEncoder.getInstance().quoteAsCharArray(text)) + '"';
         }

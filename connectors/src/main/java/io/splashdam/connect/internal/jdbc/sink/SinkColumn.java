@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * bound as text, which the database converts without loss.
  */
 record SinkColumn(DatabaseColumn column, Dialect dialect) {
-    private static final Pattern UTC_TIME = Pattern.compile("^(\\d{4}-\\d\\d-\\d\\dT[\\d:.]+)Z$");
+    private static final Pattern UTC_TIME = Pattern.compile("\\d{4}-\\d\\d-\\d\\dT[\\d:.]+Z");
     private static final Pattern INTEGER_TYPE = Pattern.compile("(tiny|small|medium|big)?int(eger|\\d)?( unsigned)?");
 
     /** Matches 12.000, which is 12 in English and 12,000 in German. */
@@ -130,7 +130,8 @@ record SinkColumn(DatabaseColumn column, Dialect dialect) {
         if (dialect == Dialect.SQLITE) {
             if (column.typeName().equalsIgnoreCase(ColumnTypes.SQLITE_INSTANT)) {
                 // 10:00:00Z would sort after 10:00:00.250Z.
-                return UTC_TIME.matcher(value.toString()).replaceFirst("$1+00:00");
+                String time = value.toString();
+                return UTC_TIME.matcher(time).matches() ? time.substring(0, time.length() - 1) + "+00:00" : time;
             }
             return isText() ? value : forSqlite(value, type == null ? null : type.kind());
         }
@@ -141,7 +142,9 @@ record SinkColumn(DatabaseColumn column, Dialect dialect) {
             checkBytes(value);
         } else if (column.isTemporal()) {
             checkTime(value);
-            if (dialect == Dialect.MYSQL && column.typeName().matches("datetime|timestamp")) {
+            if (dialect == Dialect.MYSQL
+                    && (column.typeName().equals("datetime")
+                            || column.typeName().equals("timestamp"))) {
                 return MysqlInstant.of(this, value, type == null ? null : type.kind());
             }
         }
@@ -180,24 +183,30 @@ record SinkColumn(DatabaseColumn column, Dialect dialect) {
     /** Converts a value for a column that can hold numbers. */
     private Object forSqlite(Object value, FieldType.@Nullable Kind kind) throws BadRowException {
         String text = value.toString();
-        boolean isNumber = NUMBER.matcher(text).matches();
-        if (kind == FieldType.Kind.BOOLEAN && text.matches("true|false")) {
+        if (kind == FieldType.Kind.BOOLEAN && (text.equals("true") || text.equals("false"))) {
             return new JsonRow.Literal(text);
         }
         if (kind == FieldType.Kind.FLOAT || kind == FieldType.Kind.DOUBLE) {
             // SQLite would sort the text -Infinity after all numbers. It has no number for NaN.
-            return isNumber || text.matches("-?Infinity") ? new JsonRow.Literal(text) : value;
+            boolean isText = value instanceof String;
+            return isText && (isNumber(text) || text.matches("-?Infinity")) ? new JsonRow.Literal(text) : value;
         }
         boolean isExact = kind == FieldType.Kind.BIGDECIMAL || kind == FieldType.Kind.BIGINTEGER;
-        boolean asksForRounding =
-                column.scale() > 0 || SQLITE_REAL.matcher(column.typeName()).find();
-        if (isExact && isNumber && !asksForRounding) {
+        if (isExact && isNumber(text) && !asksForRounding()) {
             return exactlyForSqlite(text);
         }
         if ((value instanceof JsonRow.Literal || !BinaryText.isSqliteBlob(column)) && !isKeptBySqlite(text)) {
             throw mismatch(value, ROUNDED_BY_SQLITE);
         }
         return value;
+    }
+
+    private static boolean isNumber(String text) {
+        return NUMBER.matcher(text).matches();
+    }
+
+    private boolean asksForRounding() {
+        return column.scale() > 0 || SQLITE_REAL.matcher(column.typeName()).find();
     }
 
     /** Accepts a whole number of 64 bits, and a fraction that is read back from a double with the same digits. */
@@ -253,7 +262,7 @@ record SinkColumn(DatabaseColumn column, Dialect dialect) {
     private boolean isKeptBySqlite(String text) {
         if (text.length() <= EXACT_DIGITS
                 || SQLITE_REAL.matcher(column.typeName()).find()
-                || !NUMBER.matcher(text).matches()) {
+                || !isNumber(text)) {
             return true;
         }
         double near = Double.parseDouble(text);
@@ -327,11 +336,16 @@ record SinkColumn(DatabaseColumn column, Dialect dialect) {
             statement.setInt(index, text.equals("true") ? 1 : 0);
             return;
         }
-        try {
-            statement.setLong(index, Long.parseLong(text));
-        } catch (NumberFormatException e) {
-            statement.setDouble(index, Double.parseDouble(text));
+        // An exception for each fraction would take longer than its row.
+        if (text.indexOf('.') < 0) {
+            try {
+                statement.setLong(index, Long.parseLong(text));
+                return;
+            } catch (NumberFormatException e) {
+                // The number has an exponent, or more than 64 bits.
+            }
         }
+        statement.setDouble(index, Double.parseDouble(text));
     }
 
     /** Returns true if the declared type has text affinity, by the rules of SQLite. */

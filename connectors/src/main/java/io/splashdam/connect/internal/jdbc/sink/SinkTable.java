@@ -125,7 +125,11 @@ public final class SinkTable {
 
     /** Returns the columns that the settings or the fields of a class give to the sink. */
     List<DatabaseColumn> columnsOf(Set<String> classFields) {
-        Collection<String> names = sink.columns().isEmpty() ? classFields : sink.columns();
+        return columnsFor(sink.columns().isEmpty() ? classFields : sink.columns());
+    }
+
+    /** Returns the columns to which some fields are written. */
+    List<DatabaseColumn> columnsFor(Collection<String> names) {
         return columns(names.stream().map(fields::index).filter(index -> index >= 0));
     }
 
@@ -185,7 +189,7 @@ public final class SinkTable {
                 names[index] = name;
             }
         });
-        if (Arrays.stream(names).allMatch(name -> name == null)) {
+        if (hasNoField(names)) {
             throw new BadRowException("the value has none of the fields " + String.join(", ", layout.fields()));
         }
         String unavailable = null;
@@ -201,6 +205,15 @@ public final class SinkTable {
                 ? statements.write(values)
                 : statements.updateOnly(values, DebeziumPlaceholder.noRow(unavailable));
         return new RowChange(record, statement, values);
+    }
+
+    private static boolean hasNoField(@Nullable String[] names) {
+        for (String name : names) {
+            if (name != null) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /**

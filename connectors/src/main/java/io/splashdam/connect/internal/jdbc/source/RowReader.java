@@ -7,8 +7,7 @@ import io.splashdam.connect.internal.jdbc.sql.Dialect;
 import io.splashdam.pipeline.connector.RetriableFailure;
 import io.splashdam.pipeline.internal.row.BadRowException;
 import io.splashdam.pipeline.internal.row.JsonRow.Literal;
-import io.splashdam.streams.engine.values.JsonFactories;
-import java.io.ByteArrayOutputStream;
+import io.splashdam.pipeline.internal.row.TextBuffer;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -21,17 +20,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.core.JsonGenerator;
-import tools.jackson.core.ObjectWriteContext;
-import tools.jackson.core.json.JsonFactory;
 
 /**
  * Converts the rows of a table to JSON objects with a field per column. The query selects all columns of the table,
- * followed by the {@linkplain SourceColumn#expression expressions} of some of them.
+ * followed by the {@linkplain SourceColumn#expression expressions} of some of them. Owned by one thread.
  */
 final class RowReader {
-    private static final JsonFactory JSON = JsonFactories.builder().build();
-
     private final List<SourceColumn> columns = new ArrayList<>();
     private final List<Integer> indexes = new ArrayList<>();
     private final Map<DatabaseColumn, Integer> positions = new IdentityHashMap<>();
@@ -39,6 +33,10 @@ final class RowReader {
     private final StringBuilder selected = new StringBuilder("*");
     private final int count;
     private final Set<String> instants;
+    private final TextBuffer json = new TextBuffer();
+
+    /** The name of each column, with its quotes and its colon. */
+    private final List<byte[]> labels = new ArrayList<>();
 
     /** Throws an exception with one line if the type of a column has no text. */
     RowReader(DatabaseTable databaseTable, Connection connection) throws IOException, SQLException {
@@ -51,6 +49,10 @@ final class RowReader {
             SourceColumn column = new SourceColumn(databaseColumn, databaseTable.dialect());
             String expression = column.expression();
             columns.add(column);
+            json.clear();
+            json.writeString(databaseColumn.name());
+            json.write(':');
+            labels.add(json.toBytes());
             indexes.add(expression == null ? columns.size() : ++lastIndex);
             selected.append(expression == null ? "" : ", " + expression);
         }
@@ -113,28 +115,32 @@ final class RowReader {
     /** Returns the same as a record has it: with the zone of an instant, which the database cannot compare. */
     @Nullable
     Object field(ResultSet row, DatabaseColumn column) throws SQLException, BadRowException {
-        Object value = value(row, column);
-        return value != null && instants.contains(column.name()) ? value + "Z" : value;
+        return field(row, positions.getOrDefault(column, -1));
+    }
+
+    private @Nullable Object field(ResultSet row, int position) throws SQLException, BadRowException {
+        SourceColumn column = columns.get(position);
+        Object value = column.value(row, indexes.get(position));
+        return value != null && instants.contains(column.column().name()) ? value + "Z" : value;
     }
 
     /** Returns some columns of the current row as a JSON object. */
     byte[] json(ResultSet row, List<DatabaseColumn> wanted) throws SQLException, IOException, BadRowException {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream(256);
-        try (JsonGenerator json = JSON.createGenerator(ObjectWriteContext.empty(), bytes)) {
-            json.writeStartObject();
-            for (DatabaseColumn column : wanted) {
-                Object value = field(row, column);
-                json.writeName(column.name());
-                if (value == null) {
-                    json.writeNull();
-                } else if (value instanceof Literal literal) {
-                    json.writeRawValue(literal.text());
-                } else {
-                    json.writeString(value.toString());
-                }
+        json.clear();
+        json.write('{');
+        for (DatabaseColumn column : wanted) {
+            int position = positions.getOrDefault(column, -1);
+            if (json.size() > 1) {
+                json.write(',');
             }
-            json.writeEndObject();
+            json.write(labels.get(position));
+            switch (field(row, position)) {
+                case null -> json.write("null");
+                case Literal literal -> json.write(literal.text());
+                case Object text -> json.writeString(text.toString());
+            }
         }
-        return bytes.toByteArray();
+        json.write('}');
+        return json.toBytes();
     }
 }

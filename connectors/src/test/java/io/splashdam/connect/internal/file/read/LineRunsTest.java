@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.broker.storage.Location;
 import io.splashdam.connect.format.CsvLines;
+import io.splashdam.connect.format.JsonLines;
 import io.splashdam.pipeline.connector.SourceRecord;
 import io.splashdam.pipeline.internal.lines.LineRun;
 import io.splashdam.pipeline.internal.lines.RunOutput;
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Compares the reading of random CSV files in runs with that of one record at a time. */
+/** Compares the reading of random files of CSV and JSON in runs with that of one record at a time. */
 class LineRunsTest {
     private static final List<String> USUAL =
             List.of("a", "17", "", "2026-03-01T12:00:00Z", "Tromsø", "\"a,b;c\"", "\"\"", "日本", "17.0", "1.5");
@@ -55,8 +56,10 @@ class LineRunsTest {
         var random = new Random(seed);
         int inRuns = 0;
         for (int round = 0; round < 300; round++) {
-            Path file = Files.write(directory.resolve("orders.csv"), randomFile(random));
-            var format = CsvLines.of(random.nextInt(4) == 0 ? null : "id");
+            Path file = Files.write(
+                    directory.resolve("orders.csv"), round % 4 == 0 ? randomJson(random) : randomFile(random));
+            String key = random.nextInt(4) == 0 ? null : "id";
+            var format = round % 4 == 0 ? new JsonLines(key) : CsvLines.of(key);
             var settings = new RecordSettings(format, null, random.nextBoolean() ? 40 : 10_000);
             long maxBytes = random.nextBoolean() ? 1 << 20 : 1 + random.nextInt(300);
             var single = new Output(false, () -> true);
@@ -71,6 +74,19 @@ class LineRunsTest {
             inRuns += runs.inRuns;
         }
         assertThat(inRuns).isGreaterThan(10_000);
+    }
+
+    private static byte[] randomJson(Random random) {
+        List<String> usual = List.of("{\"id\":17}", "{\"a\":[{}], \"id\": \"Tromsø\"}", "{\"id\":\"\"}");
+        List<String> unusual = List.of(
+                "", " {\"id\":1}", "{\"id\":1.0}", "{\"id\":1", "{}", "{\"id\":NaN}", "{\n\"id\":2}", "{\"id\":1},");
+        String end = random.nextBoolean() ? "\n" : "\r\n";
+        var file = new StringBuilder();
+        for (int lines = random.nextInt(400); lines > 0; lines--) {
+            List<String> kind = random.nextInt(40) == 0 ? unusual : usual;
+            file.append(kind.get(random.nextInt(kind.size()))).append(lines > 1 || random.nextBoolean() ? end : "");
+        }
+        return file.toString().getBytes(UTF_8);
     }
 
     private static byte[] randomFile(Random random) {
