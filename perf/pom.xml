@@ -18,6 +18,9 @@
     <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-shell</artifactId></dependency>
     <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-streams-api</artifactId></dependency>
     <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-schemas</artifactId></dependency>
+    <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-connectors</artifactId></dependency>
+    <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-parquet</artifactId><scope>runtime</scope></dependency>
+    <dependency><groupId>org.xerial</groupId><artifactId>sqlite-jdbc</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId></dependency>
     <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>

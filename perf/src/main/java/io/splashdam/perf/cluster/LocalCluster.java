@@ -65,7 +65,8 @@ public final class LocalCluster implements AutoCloseable {
         return cluster;
     }
 
-    private static int freePort() throws IOException {
+    /** Returns a port of the loopback address that is free at present. */
+    public static int freePort() throws IOException {
         for (int attempt = 1; ; attempt++) {
             int port = FIRST_PORT + nextPort.getAndIncrement() % PORT_COUNT;
             try (var socket = new ServerSocket(port, 1, InetAddress.getByName(Node.HOST))) {

@@ -9,6 +9,7 @@ public enum Peer {
             "Apache Kafka",
             "org.apache.kafka:kafka_2.13:" + Peer.KAFKA_VERSION,
             "org.apache.logging.log4j:log4j-slf4j-impl:2.25.5"),
+    DUCKDB("DuckDB", "org.duckdb:duckdb_jdbc:" + versionInPom("duckdb")),
     KAFKA_STREAMS("Kafka Streams", "org.apache.kafka:kafka-streams:" + Peer.KAFKA_VERSION),
     FLINK(
             "Flink",

@@ -10,6 +10,7 @@ import io.splashdam.shell.measure.Footprint;
 import io.splashdam.shell.measure.ProcessFigures;
 import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.KafkaStreams.State;
+import io.splashdam.streams.LogConnection;
 import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.embedded.Embedded;
 import java.nio.file.Path;
@@ -37,6 +38,11 @@ public final class EmbeddedEngine implements AutoCloseable {
     /** Returns the topics of the broker. */
     public TopicAccess topics() {
         return new EmbeddedTopicAccess(Broker.of(splashdam).client());
+    }
+
+    /** Returns the connection for a pipeline. */
+    public LogConnection connection() {
+        return Embedded.on(splashdam);
     }
 
     /** Returns a host whose resource usage is that of this process, including the broker and the driver. */
