@@ -8,7 +8,10 @@ import io.splashdam.connect.format.RecordFormat.Parsed;
 import io.splashdam.connect.internal.file.read.RecordReader.Result;
 import io.splashdam.connect.internal.format.TextEncoding;
 import io.splashdam.connect.internal.parse.CsvColumns;
+import io.splashdam.connect.internal.parse.DamagedElements;
 import io.splashdam.connect.internal.parse.JsonElements;
+import io.splashdam.connect.internal.parse.PlainJson;
+import io.splashdam.connect.internal.parse.PlainLines;
 import io.splashdam.connect.internal.parse.PlainRows;
 import io.splashdam.pipeline.connector.SourceOutput;
 import io.splashdam.pipeline.internal.lines.LineRun;
@@ -181,16 +184,11 @@ final class RecordScanner {
     private boolean handRun(TextEncoding text, RunOutput output, String sourcePartition, long maxBytes) {
         boolean isUsual =
                 tooLong == null && position >= singleUntil && text.charset() == null && !text.endsLinesWithCr();
-        if (!isUsual
-                || !records.canFormRuns()
-                || !(format instanceof CsvLines csv
-                        && columns instanceof CsvColumns names
-                        && names.plainRows() instanceof PlainRows rows)
-                || !output.takesRuns()) {
+        if (!isUsual || !records.canFormRuns() || !(plainLines() instanceof PlainLines rows) || !output.takesRuns()) {
             return false;
         }
         LineRun run = records.beginRun(line);
-        int end = convert(rows, csv.separator(), maxBytes, run);
+        int end = convert(rows, maxBytes, run);
         if (run.count() == 0 || records.isAmbiguous(run) || !output.offerAll(sourcePartition, run)) {
             singleUntil = position + end - buffer.at();
             return false;
@@ -199,14 +197,20 @@ final class RecordScanner {
         return true;
     }
 
+    private @Nullable PlainLines plainLines() {
+        if (format instanceof CsvLines csv && columns instanceof CsvColumns names) {
+            return names.plainRows() instanceof PlainRows rows ? rows.lines(csv.separator()) : null;
+        }
+        return format instanceof JsonLines json ? new PlainJson(json.key()) : null;
+    }
+
     /** Fills a run from the buffer, and returns the index after its last line. */
-    private int convert(PlainRows rows, char separator, long maxBytes, LineRun into) {
+    private int convert(PlainLines rows, long maxBytes, LineRun into) {
         int maxLineBytes = Math.min(MAX_RUN_LINE_BYTES, settings.maxRecordBytes());
         int at = buffer.at();
         while (!into.isFull() && at - buffer.at() < maxBytes) {
-            int next = rows.addLine(
-                    buffer.bytes(), at, at + Math.min(maxLineBytes, buffer.filled() - at), separator, into);
-            if (next == PlainRows.NOT_PLAIN) {
+            int next = rows.addLine(buffer.bytes(), at, at + Math.min(maxLineBytes, buffer.filled() - at), into);
+            if (next == PlainLines.NOT_PLAIN) {
                 break;
             }
             at = next;
@@ -232,7 +236,7 @@ final class RecordScanner {
                     output.offer(sourcePartition, records.recordOf(parsed, format, line), this::place);
                 }
             } catch (BadFormat e) {
-                if (beginsToSplitLines(text, end)) {
+                if (beginsToSplitLines(text, end) || cutsDamagedElement(text, end, output, sourcePartition)) {
                     return;
                 }
                 int lineEnd = e.isUnterminated() ? text.end(FileHeader.LINES, bytes, at, end) : -1;
@@ -284,9 +288,24 @@ final class RecordScanner {
         return isJoined;
     }
 
+    /** Passes on only the first object of a line, and returns true, if it is not closed and further ones follow before an index. */
+    private boolean cutsDamagedElement(TextEncoding text, int to, SourceOutput output, String sourcePartition) {
+        int units = settings.format() instanceof JsonLines
+                ? DamagedElements.endOfFirst(text.asAscii(buffer.bytes(), buffer.at(), to))
+                : DamagedElements.NONE;
+        if (units != DamagedElements.NONE) {
+            int end = buffer.at() + units * text.unitBytes();
+            output.reject(
+                    sourcePartition, place(), Arrays.copyOfRange(buffer.bytes(), buffer.at(), end), Reasons.NOT_CLOSED);
+            take(end, 0);
+        }
+        return units != DamagedElements.NONE;
+    }
+
     /** Begins to skip a record that is too long. If it may have taken other lines, as after an unclosed quote, only the first is rejected. */
     private void cutTooLong(TextEncoding text, SourceOutput output, String sourcePartition) {
-        if (beginsToSplitLines(text, buffer.filled())) {
+        if (beginsToSplitLines(text, buffer.filled())
+                || cutsDamagedElement(text, buffer.filled(), output, sourcePartition)) {
             return;
         }
         byte[] bytes = buffer.bytes();
