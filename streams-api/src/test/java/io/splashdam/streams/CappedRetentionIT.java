@@ -1,6 +1,7 @@
 package io.splashdam.streams;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.Rig.Mode;
@@ -10,8 +11,11 @@ import io.splashdam.streams.kstream.Materialized;
 import io.splashdam.streams.kstream.Repartitioned;
 import io.splashdam.streams.kstream.StreamJoined;
 import io.splashdam.streams.kstream.TimeWindows;
+import io.splashdam.streams.state.QueryableStoreTypes;
+import io.splashdam.streams.state.ReadOnlyWindowStore;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -50,8 +54,8 @@ class CappedRetentionIT {
         deleteAll(CHANGELOG);
         rig.lines.writeByKey("in", "a", "", FIRST_MS);
 
-        for (int start = 0; start < 2; start++) {
-            try (KafkaStreams app = startCounting(mode)) {
+        for (String handler : List.of("fail", "continue")) {
+            try (KafkaStreams app = startCounting(mode, "processing.exception.handler", handler)) {
                 assertThat(Rig.failureOf(app))
                         .hasMessageContainingAll("offsets 0 to", CHANGELOG + "-0", "store days", "state.changes=warn");
             }
@@ -74,6 +78,46 @@ class CappedRetentionIT {
         count(mode, "a", 5);
 
         assertThat(rig.lines.values("out")).containsExactly("a 1", "a 1", "a 2");
+    }
+
+    @Test
+    void aQueryOfADeletedWindowIsRefusedUntilItHasExpired() throws Exception {
+        createCappedChangelog();
+        count(Mode.EMBEDDED, "a", 0);
+        deleteAll(CHANGELOG);
+
+        try (KafkaStreams app = startCounting(Mode.EMBEDDED)) {
+            Rig.catchUp(app);
+            ReadOnlyWindowStore<String, Long> days =
+                    app.store(StoreQueryParameters.fromNameAndType("days", QueryableStoreTypes.windowStore()));
+            assertThatThrownBy(() -> days.fetch("a", FIRST_MS)).hasMessageContaining(CHANGELOG + "-0");
+            assertThatThrownBy(() -> days.all().hasNext()).hasMessageContaining(CHANGELOG + "-0");
+
+            rig.lines.writeByKey("in", "a", "", FIRST_MS + 5 * DAY_MS);
+            Rig.catchUp(app);
+            try (var all = days.all()) {
+                assertThat(all).toIterable().hasSize(1);
+            }
+        }
+    }
+
+    @Test
+    void aJoinStopsIfAPartnerMayHaveBeenDeletedThatWasAheadOfItsHeldTime() throws Exception {
+        String changelog = "app-near-this-join-store-changelog";
+        rig.client.createTopic(changelog, 1, Map.of("retention.ms", String.valueOf(30 * DAY_MS)));
+        rig.create("others");
+        try (KafkaStreams app = startJoining("late.records.wait.ms", 500)) {
+            Rig.catchUp(app);
+            rig.lines.writeByKey("in", "a", "old", FIRST_MS);
+            rig.lines.writeByKey("in", "a", "ahead", FIRST_MS + 2 * DAY_MS);
+            Rig.catchUp(app);
+        }
+        deleteAll(changelog);
+        rig.lines.writeByKey("others", "a", "", FIRST_MS + 2 * DAY_MS + 60_000);
+
+        try (KafkaStreams app = startJoining()) {
+            assertThat(Rig.failureOf(app)).hasMessageContaining(changelog + "-0");
+        }
     }
 
     @Test
@@ -200,7 +244,7 @@ class CappedRetentionIT {
                 with(more, "repartition.purge.interval.ms", 0));
     }
 
-    private KafkaStreams startJoining() {
+    private KafkaStreams startJoining(Object... more) {
         return rig.start(
                 Mode.EMBEDDED,
                 builder -> builder.<String, String>stream("in")
@@ -209,7 +253,8 @@ class CappedRetentionIT {
                                 (left, _) -> left,
                                 JoinWindows.ofTimeDifferenceWithNoGrace(Duration.ofHours(1)),
                                 StreamJoined.as("near"))
-                        .to("out"));
+                        .to("out"),
+                more);
     }
 
     private KafkaStreams startMoving(Object... more) {

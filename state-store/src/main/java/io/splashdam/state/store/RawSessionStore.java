@@ -158,6 +158,7 @@ public final class RawSessionStore extends SegmentedStore {
         if (endMs < storeSegments.minRetainedMs()) {
             return null;
         }
+        store.time().expectAnswerable(endMs, endMs);
         long segment = endMs / store.spec().shape().segmentMs();
         return store.get(compose(segment, key, startMs, endMs));
     }

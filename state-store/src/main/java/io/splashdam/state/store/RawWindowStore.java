@@ -176,6 +176,7 @@ public final class RawWindowStore extends SegmentedStore {
         if (startMs < storeSegments.minRetainedMs() || startMs < 0) {
             return null;
         }
+        store.time().expectAnswerable(startMs, startMs);
         int size = compose(startMs / segmentMs(), key, 0, key.length, startMs, 0);
         return store.get(Arrays.copyOf(composed, size));
     }

@@ -137,6 +137,10 @@ public record StorePage(List<Entry> entries, byte @Nullable [] next, int prefixB
             this.from = from;
             this.maxEntries = maxEntries;
             this.maxBytes = maxBytes;
+            // A session can end long after its start.
+            store.time()
+                    .expectAnswerable(
+                            query.fromMs(), shape.kind() == StoreShape.Kind.SESSION ? Long.MAX_VALUE : query.toMs());
         }
 
         /** Reads windows or sessions of several keys. Entries that do not match are examined as well. */

@@ -1,5 +1,6 @@
 package io.splashdam.state.store;
 
+import io.splashdam.state.StateException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongSupplier;
@@ -14,7 +15,7 @@ public final class StoreTime {
     private @Nullable LongUnaryOperator clock;
     private long retainedFromMs = Long.MAX_VALUE;
     private long lostUpToMs = Long.MIN_VALUE;
-    private Runnable onLostEntry = () -> {};
+    private String refusal = "";
 
     StoreTime(RawStore store, StoreSegments storeSegments) {
         this.store = store;
@@ -91,17 +92,33 @@ public final class StoreTime {
     /**
      * Declares that the store may lack entries up to a time, because its changelog has lost them. Must be called before the first record.
      *
-     * @param refusal throws an exception. It is called before such an entry is written, or is searched for with {@code find}
+     * @param message that of the {@link StateException} for each use of such an entry
      */
-    public void setLostUpTo(long timeMs, Runnable refusal) {
+    public void setLostUpTo(long timeMs, String message) {
         lostUpToMs = timeMs;
-        onLostEntry = refusal;
+        refusal = message;
+    }
+
+    /** Returns the time from which the store has {@linkplain #setLostUpTo lost} no entry. */
+    public long completeFromMs() {
+        return Math.max(0, lostUpToMs + 1);
     }
 
     /** Called before the entries from a time on are used. */
     void expectKept(long fromMs) {
         if (fromMs <= lostUpToMs) {
-            onLostEntry.run();
+            throw new StateException(refusal);
+        }
+    }
+
+    /** Called before a query of the entries between two times, both inclusive. An answer need not have the expired ones. */
+    void expectAnswerable(long fromMs, long toMs) {
+        if (fromMs <= lostUpToMs) {
+            long liveFromMs = Math.max(
+                    fromMs, Math.max(0, streamTimeMs()) - store.spec().shape().retentionMs());
+            if (liveFromMs <= toMs) {
+                expectKept(liveFromMs);
+            }
         }
     }
 

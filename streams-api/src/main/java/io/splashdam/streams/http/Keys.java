@@ -56,10 +56,12 @@ final class Keys {
         if (!(keys.format() instanceof TaggedCodec tagged)) {
             return bytes(keys, text);
         }
-        var all = new StorePage.Query(null, null, 0, Long.MAX_VALUE);
         Object example = IntStream.range(0, store.owner().partitions())
                 .filter(store.owner()::has)
-                .mapToObj(partition -> store.ask(partition, open -> StorePage.read(open, all, null, 1, 1)))
+                .mapToObj(partition -> store.ask(partition, open -> {
+                    var all = new StorePage.Query(null, null, open.time().completeFromMs(), Long.MAX_VALUE);
+                    return StorePage.read(open, all, null, 1, 1);
+                }))
                 .flatMap(page -> page.entries().stream())
                 .<Object>map(entry -> store.key().deserialize(entry.key(), 0, entry.key().length))
                 .map(key -> key instanceof Windowed<?> windowed ? windowed.key() : key)

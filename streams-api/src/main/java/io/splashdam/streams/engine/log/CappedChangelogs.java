@@ -113,7 +113,7 @@ public final class CappedChangelogs {
             } else {
                 record(LOST, changelog, List.of(plan.to(), timeMs.getAsLong()), nowMs);
                 log.warn(
-                        "Retention has deleted records of {}, so queries of store {} may lack its windows up to {}",
+                        "Retention has deleted records of {}, so store {} refuses records and queries for its windows up to {}",
                         changelog,
                         store.name(),
                         Instant.ofEpochMilli(timeMs.getAsLong()));
@@ -121,7 +121,7 @@ public final class CappedChangelogs {
         }
     }
 
-    /** Called before a restored store gets records. Lets it refuse those that need a deleted window, unless the user accepts the loss. */
+    /** Called before a restored store gets records. Lets it refuse the records and queries that need a deleted window, unless the user accepts the loss. */
     public void guard(RawStore store, int partition, long nowMs) {
         if (!has(store.spec())) {
             return;
@@ -134,14 +134,13 @@ public final class CappedChangelogs {
         }
         long needed = numbers(entries, NEEDED, changelog).stream().findFirst().orElse(0L);
         long beginning = logClient.beginningOffset(changelog);
-        Runnable refusal =
-                () -> onDeleted(config, changelog, needed < beginning ? needed : 0, beginning, useBy(store.spec()));
+        long from = needed < beginning ? needed : 0;
         if (config.acceptsLostState()) {
-            refusal.run();
+            onDeleted(config, changelog, from, beginning, useBy(store.spec()));
             record(NEEDED, changelog, List.of(Math.max(needed, beginning)), nowMs);
             record(LOST, changelog, List.of(), nowMs);
         } else {
-            store.time().setLostUpTo(lost.getLast(), refusal);
+            store.time().setLostUpTo(lost.getLast(), withRemedy(loss(changelog, from, beginning, useBy(store.spec()))));
         }
     }
 
@@ -151,13 +150,21 @@ public final class CappedChangelogs {
 
     /** Throws a {@link StartFailure} for records that an internal topic has lost, unless the user accepts the loss. */
     public static void onDeleted(EngineConfig config, TopicPartition partition, long from, long end, String use) {
-        String loss = "The offsets " + from + " to " + (end - 1) + " of " + partition + ", " + use
-                + ", have been deleted, probably by the retention of that topic";
+        String loss = loss(partition, from, end, use);
         if (!config.acceptsLostState()) {
-            throw new StartFailure(loss + ". Process the input again with " + Remedy.START_AGAIN
-                    + ", or go on without these records by starting once with state.changes=warn");
+            throw new StartFailure(withRemedy(loss));
         }
         log.warn("{}. Results may lack them", loss);
+    }
+
+    private static String loss(TopicPartition partition, long from, long end, String use) {
+        return "The offsets " + from + " to " + (end - 1) + " of " + partition + ", " + use
+                + ", have been deleted, probably by the retention of that topic";
+    }
+
+    private static String withRemedy(String loss) {
+        return loss + ". Process the input again with " + Remedy.START_AGAIN
+                + ", or go on without these records by starting once with state.changes=warn";
     }
 
     /**

@@ -45,9 +45,13 @@ record LatestWindows(ProcessorTopology topology, TaskPlan plan, LogClient logCli
         var _ = logClient.committedOffsets(applicationId);
         Map<TopicPartition, CommitMetadata> commits = Commit.decode(logClient.latestCommits(applicationId));
         Map<String, Long> ofTask = DownstreamTimes.ofOperators(commits).getOrDefault(task, Map.of());
-        Stream<Long> timesMs = plan.order().watermarkBoundMs(subTopology.id()) >= 0
-                // Records can be far ahead of the watermark of their operator.
+        boolean usesWatermarks = plan.order().watermarkBoundMs(subTopology.id()) >= 0;
+        // Records can be far ahead of a watermark. A join does not commit how far a hold has kept its time behind them.
+        Stream<Long> ofInputsMs = usesWatermarks || users.stream().anyMatch(OperatorKind.STREAM_JOIN::is)
                 ? commits.values().stream().map(CommitMetadata::partitionTimeMs)
+                : Stream.empty();
+        Stream<Long> ofOperatorsMs = usesWatermarks
+                ? Stream.empty()
                 : users.stream()
                         .flatMap(user -> user.stores().stream())
                         .map(topology::storedName)
@@ -56,7 +60,8 @@ record LatestWindows(ProcessorTopology topology, TaskPlan plan, LogClient logCli
                         .map(ofTask::get)
                         .filter(Objects::nonNull);
         // A sliding window begins a millisecond after its record.
-        return timesMs.filter(timeMs -> timeMs >= 0)
+        return Stream.concat(ofInputsMs, ofOperatorsMs)
+                .filter(timeMs -> timeMs >= 0)
                 .mapToLong(timeMs -> timeMs + 1)
                 .max();
     }
