@@ -30,8 +30,6 @@ final class Ledger {
 
     private static final long MARKER_WAIT_MS = 1_000;
     private static final long MARKER_PAUSE_NS = 10_000_000;
-    private static final Map<String, String> SETTINGS =
-            Map.of("cleanup.policy", "compact", "durability", "fsync", "segment.bytes", "16777216");
 
     private final LetterLog log;
     private final Readers readers;
@@ -52,7 +50,7 @@ final class Ledger {
     }
 
     void create() {
-        readers.topics().createIfAbsent(name(), SETTINGS);
+        readers.topics().createIfAbsent(name(), LetterLedger.SETTINGS);
     }
 
     /** Returns the offset up to which the topic has been read. */

@@ -215,10 +215,19 @@ class PipelineLettersIT {
             assertThat(received).containsExactlyInAnyOrder("100", "-30", "-5");
 
             whileStopped(program, log, pipeline -> pipeline.savepoint(temp.resolve("repaired")));
-            Files.writeString(orders, "4,a,7\n", StandardOpenOption.APPEND);
+            isCorrected = false;
+            Files.writeString(orders, "4,a,-7\n", StandardOpenOption.APPEND);
             run(program, log);
+            ErrorsIT.select(api, 1);
+
+            // A replay of this letter would repeat the result that is calculated again.
             assertThat(whileStopped(program, log, pipeline -> pipeline.rollback(temp.resolve("repaired"))))
-                    .doesNotContain("write letters");
+                    .doesNotContain("write letters")
+                    .contains("dismiss letters");
+            ErrorsIT.select(api, 0);
+            isCorrected = true;
+            run(program, log);
+            assertThat(received).containsExactlyInAnyOrder("100", "-30", "-5", "-7");
         } finally {
             server.stop(0);
         }

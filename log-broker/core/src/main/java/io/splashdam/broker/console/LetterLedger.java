@@ -1,5 +1,7 @@
 package io.splashdam.broker.console;
 
+import java.util.Map;
+
 /**
  * Describes the compacted topic in which consoles record the dead letters that have been replayed or dismissed. The key of a record
  * is {@code TOPIC_ID/PARTITION/BLOCK}, and the value has one bit for each offset of that block.
@@ -13,6 +15,10 @@ public final class LetterLedger {
 
     /** The number of bits in a value. */
     public static final int BLOCK_OFFSETS = 4_096;
+
+    /** The settings of the topic. Apache Kafka does not know {@code durability}. */
+    public static final Map<String, String> SETTINGS =
+            Map.of("cleanup.policy", "compact", "durability", "fsync", "segment.bytes", "16777216");
 
     private LetterLedger() {}
 

@@ -10,6 +10,8 @@ import io.splashdam.pipeline.internal.reset.Cluster;
 import io.splashdam.pipeline.internal.task.TopicScan;
 import io.splashdam.streams.engine.log.LogAccessFailure;
 import io.splashdam.streams.engine.log.LogClient;
+import io.splashdam.streams.engine.log.OutputTransaction;
+import io.splashdam.streams.engine.operator.Row;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -20,7 +22,7 @@ import java.util.stream.IntStream;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.jspecify.annotations.Nullable;
 
-/** Reads from the {@link LetterLedger} which letters of a topic have been replayed or dismissed. Used by one thread. */
+/** Reads from the {@link LetterLedger} which letters of a topic have been replayed or dismissed, and dismisses further ones. Used by one thread. */
 final class HandledLetters {
     private final Cluster cluster;
     private final String pipelineId;
@@ -37,12 +39,45 @@ final class HandledLetters {
         this.topicId = cluster.logClient().topicId(topic);
     }
 
+    record Place(int partition, long offset) {}
+
     boolean contains(int partition, long offset) {
         if (blocks == null) {
             blocks = read();
         }
         BitSet bits = blocks.get(LetterLedger.key(topicId, partition, offset));
         return bits != null && bits.get(LetterLedger.bit(offset));
+    }
+
+    /** Marks letters as handled. A console accepts only the entries of a transaction. */
+    void dismiss(Set<Place> letters) {
+        if (letters.isEmpty()) {
+            return;
+        }
+        LogClient log = cluster.logClient();
+        boolean isOfSplashdam = LogClient.isOfSplashdam(log.topicSettings(topic));
+        String ledger = isOfSplashdam ? LetterLedger.TOPIC : pipelineId + LetterLedger.SUFFIX;
+        Map<String, String> settings = new HashMap<>(LetterLedger.SETTINGS);
+        if (!isOfSplashdam) {
+            settings.remove("durability");
+        }
+        log.createTopicIfAbsent(ledger, 1, settings);
+        try (OutputTransaction transaction = log.transaction(pipelineId, "splashdam-dismissal")) {
+            transaction.open();
+            Map<String, BitSet> present = read(ledger);
+            Map<String, BitSet> changed = new HashMap<>();
+            for (Place letter : letters) {
+                changed.computeIfAbsent(
+                                LetterLedger.key(topicId, letter.partition, letter.offset),
+                                key -> present.getOrDefault(key, new BitSet()))
+                        .set(LetterLedger.bit(letter.offset));
+            }
+            long nowMs = System.currentTimeMillis();
+            changed.forEach((key, bits) -> transaction
+                    .topic(ledger)
+                    .append(0, Row.reusable().wrap(key.getBytes(UTF_8), bits.toByteArray(), nowMs, List.of())));
+            transaction.commit();
+        }
     }
 
     private Map<String, BitSet> read() {

@@ -3,6 +3,7 @@ package io.splashdam.pipeline.internal.savepoint;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.splashdam.pipeline.internal.reset.Cluster;
+import io.splashdam.pipeline.internal.savepoint.HandledLetters.Place;
 import io.splashdam.streams.engine.operator.Row;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -13,8 +14,9 @@ import org.apache.kafka.common.header.Header;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Opens the dead letters again that sinks have written after a savepoint, for results from before it. A rollback undoes their replays, and
- * calculates none of these results again (docs/internals/design/backups.md). Used once, by one thread.
+ * Corrects the dead letters that sinks have written after a savepoint (docs/internals/design/backups.md). Those of earlier results are opened
+ * again, because a rollback undoes their replays. Those of undone results are dismissed, because these results are calculated again. Used once,
+ * by one thread.
  */
 final class LaterLetters {
     private static final String PREFIX = "__connect.errors.";
@@ -22,11 +24,13 @@ final class LaterLetters {
     private final Copier copier;
     private final Cluster cluster;
     private final String topic;
+    private final HandledLetters handled;
 
     /** The first letter of each rejected result that has no open letter. */
     private final Set<Place> needed = new HashSet<>();
 
-    private record Place(int partition, long offset) {}
+    /** The open letters of undone results. */
+    private final Set<Place> obsolete = new HashSet<>();
 
     /** Identifies a result that a sink has rejected. An earlier rollback may have copied its letter. */
     private record Rejected(String sink, String topic, int partition, long offset) {
@@ -54,39 +58,55 @@ final class LaterLetters {
      * Finds the letters, and changes nothing.
      *
      * @param savedEnds the end offsets of the topic at the savepoint, if it existed then
-     * @param undone the outputs that still have their saved offsets, and whose later records are withdrawn
+     * @param undone the offsets from which the records of each output are withdrawn. A missing one is 0
      */
-    LaterLetters(
-            Copier copier, String pipelineId, String topic, List<Long> savedEnds, Map<String, Manifest.Output> undone) {
+    LaterLetters(Copier copier, String pipelineId, String topic, List<Long> savedEnds, Map<String, List<Long>> undone) {
         this.copier = copier;
         this.cluster = copier.cluster();
         this.topic = topic;
-        var handled = new HandledLetters(cluster, pipelineId, topic);
+        this.handled = new HandledLetters(cluster, pipelineId, topic);
         Map<Rejected, Place> later = new HashMap<>();
         // The savepoint decides about its own letters, and an open letter needs no copy.
         Set<Rejected> covered = new HashSet<>();
         copier.read(topic, _ -> 0, cluster.ends(topic), (partition, offset, row) -> {
-            if (Rejected.of(row) instanceof Rejected result
-                    && undone.get(result.topic) instanceof Manifest.Output output
-                    && result.offset < output.end(result.partition)) {
-                boolean isLater = partition >= savedEnds.size() || offset >= savedEnds.get(partition);
-                if (isLater && handled.contains(partition, offset)) {
-                    later.putIfAbsent(result, new Place(partition, offset));
-                } else {
-                    covered.add(result);
+            if (!(Rejected.of(row) instanceof Rejected result && undone.get(result.topic) instanceof List<Long> from)) {
+                return;
+            }
+            if (isBehind(from, result.partition, result.offset)) {
+                if (!handled.contains(partition, offset)) {
+                    obsolete.add(new Place(partition, offset));
                 }
+            } else if (isBehind(savedEnds, partition, offset) && handled.contains(partition, offset)) {
+                later.putIfAbsent(result, new Place(partition, offset));
+            } else {
+                covered.add(result);
             }
         });
         later.keySet().removeAll(covered);
         needed.addAll(later.values());
     }
 
-    int count() {
+    private static boolean isBehind(List<Long> ends, int partition, long offset) {
+        return partition >= ends.size() || offset >= ends.get(partition);
+    }
+
+    int neededCount() {
         return needed.size();
     }
 
-    /** Appends a copy of each letter to its topic. */
+    int obsoleteCount() {
+        return obsolete.size();
+    }
+
+    void dismiss() {
+        handled.dismiss(obsolete);
+    }
+
+    /** Appends a copy of each needed letter to its topic. */
     void reopen() {
+        if (needed.isEmpty()) {
+            return;
+        }
         try (var appender = new Appender(cluster, topic)) {
             copier.read(topic, _ -> 0, cluster.ends(topic), (partition, offset, row) -> {
                 if (needed.contains(new Place(partition, offset))) {

@@ -210,20 +210,34 @@ final class Rollback {
     }
 
     private void planLaterLetters() {
-        Map<String, List<Long>> savedEnds = manifest.letterEnds();
-        Map<String, Manifest.Output> undone = new HashMap<>(changed);
+        Map<String, List<Long>> undone = new HashMap<>();
+        changed.forEach((topic, output) -> undone.put(topic, output.ends()));
+        // A letter does not say whether its offset is one of the earlier topic or of the present one.
         undone.keySet().removeIf(topic -> !isSameTopic(topic));
-        if (savedEnds == null || undone.isEmpty()) {
+        if (undone.isEmpty()) {
             return;
         }
         for (String topic : letters.topicsOf(graph)) {
-            List<Long> ends = isSameTopic(topic) ? savedEnds.getOrDefault(topic, List.of()) : List.of();
-            var later = new LaterLetters(copier, graph.id(), topic, ends, undone);
-            if (later.count() > 0) {
-                laterLetters.add(later);
-                reportLetters(topic, later.count() + " dead letters of sinks have results from before the savepoint");
+            var later = new LaterLetters(copier, graph.id(), topic, savedLetterEnds(topic), undone);
+            laterLetters.add(later);
+            if (later.neededCount() > 0) {
+                reportLetters(
+                        topic, later.neededCount() + " dead letters of sinks have results from before the savepoint");
+            }
+            if (later.obsoleteCount() > 0) {
+                report.step(
+                        "dismiss letters", topic, later.obsoleteCount() + " dead letters of sinks have undone results");
             }
         }
+    }
+
+    /** A savepoint without these ends cannot tell which letters have followed it, so none is opened again. */
+    private List<Long> savedLetterEnds(String topic) {
+        Map<String, List<Long>> saved = manifest.letterEnds();
+        if (saved == null) {
+            return cluster.ends(topic);
+        }
+        return isSameTopic(topic) ? saved.getOrDefault(topic, List.of()) : List.of();
     }
 
     private void reportLetters(String topic, String which) {
@@ -368,6 +382,7 @@ final class Rollback {
     }
 
     private void change() {
+        laterLetters.forEach(LaterLetters::dismiss);
         manifest.applications().forEach((id, saved) -> {
             cluster.delete(journal.deleted().getOrDefault(id, Set.of()));
             copier.installTopics(id, saved);
