@@ -6,7 +6,6 @@ import io.splashdam.broker.record.BatchView;
 import io.splashdam.broker.record.EndTransactionMarker;
 import io.splashdam.broker.record.MalformedBatchException;
 import io.splashdam.broker.record.RecordCursor;
-import io.splashdam.broker.record.RecordView;
 import java.nio.ByteBuffer;
 import java.util.BitSet;
 import java.util.Map;
@@ -140,20 +139,21 @@ public final class BatchFilter {
         }
         boolean keepsTombstones =
                 !batch.hasDeleteHorizon() || !hasExpired(batch) || batch.nextOffset() > expiry.unreadFrom();
-        int kept = 0;
         boolean hasTombstone = false;
         survivors.clear();
         cursor.open(batch);
-        for (int index = 0; cursor.next(); index++) {
-            if (survives(cursor.record(), keepsTombstones)) {
-                survivors.set(index);
-                kept++;
-                hasTombstone |= !cursor.record().hasValue();
-            } else if (survives(cursor.record(), true)) {
-                expiredTo = cursor.record().offset() + 1;
+        // Records without a key are removed: they were written before the topic was compacted.
+        keys.findNewest(cursor, survivors);
+        damage = cursor.damage();
+        cursor.restart();
+        for (int index = 0; index < survivors.length() && cursor.next(); index++) {
+            if (survivors.get(index) && !cursor.record().hasValue()) {
+                hasTombstone = keepsTombstones;
+                survivors.set(index, keepsTombstones);
+                expiredTo = keepsTombstones ? expiredTo : cursor.record().offset() + 1;
             }
         }
-        damage = cursor.damage();
+        int kept = survivors.cardinality();
         if (kept == 0) {
             return dropOrEmpty(batch);
         }
@@ -170,15 +170,6 @@ public final class BatchFilter {
         }
         rewriter.build();
         return BatchRetention.REWRITE;
-    }
-
-    /**
-     * Returns whether a record is kept. Records without a key are removed: they were written before the topic was
-     * compacted.
-     */
-    private boolean survives(RecordView record, boolean keepsTombstones) {
-        ByteBuffer key = record.key();
-        return key != null && (record.hasValue() || keepsTombstones) && record.offset() >= keys.get(key);
     }
 
     private BatchRetention rewriteAll(BatchView batch) {

@@ -2,7 +2,6 @@ package io.splashdam.broker.compaction;
 
 import io.splashdam.broker.record.BatchView;
 import io.splashdam.broker.record.RecordCursor;
-import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,12 +56,7 @@ public final class DirtyScan {
         }
         if (!batch.isControl() && (transactions == null || !transactions.isAborted(batch))) {
             cursor.open(batch);
-            while (cursor.next()) {
-                ByteBuffer key = cursor.record().key();
-                if (key != null) {
-                    keys.put(key, cursor.record().offset());
-                }
-            }
+            keys.putAll(cursor);
         }
         end = batch.nextOffset();
         return true;

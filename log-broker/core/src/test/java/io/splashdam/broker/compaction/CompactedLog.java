@@ -178,7 +178,7 @@ final class CompactedLog {
         long open = everything.firstOpenTransactionOffset();
         long to = Math.max(cleanedTo, open < 0 ? limit : Math.min(limit, open));
         Transactions transactions = new Transactions();
-        KeyOffsets keys = KeyOffsets.within(dedupeBytes, to - cleanedTo);
+        KeyOffsets keys = KeyOffsets.within(dedupeBytes, to - cleanedTo, new SipHash(1, 2));
         DirtyScan scan = new DirtyScan(keys, cleanedTo, to);
         for (BatchView batch : views()) {
             if (batch.baseOffset() < cleanedTo) {

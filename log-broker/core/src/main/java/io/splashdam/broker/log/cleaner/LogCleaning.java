@@ -6,6 +6,7 @@ import io.splashdam.broker.compaction.DirtyScan;
 import io.splashdam.broker.compaction.Expiry;
 import io.splashdam.broker.compaction.KeyOffsets;
 import io.splashdam.broker.compaction.SegmentGroups;
+import io.splashdam.broker.compaction.SipHash;
 import io.splashdam.broker.compaction.Transactions;
 import io.splashdam.broker.log.CleaningSnapshot;
 import io.splashdam.broker.log.LogServices;
@@ -18,6 +19,7 @@ import io.splashdam.broker.log.segment.LogReader;
 import io.splashdam.broker.log.segment.Segment;
 import io.splashdam.broker.record.BatchView;
 import java.io.IOException;
+import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -186,7 +188,9 @@ public final class LogCleaning {
     private void scan() throws IOException {
         Transactions transactions = new Transactions();
         long limit = Math.max(part.from(), Math.min(part.to(), view.firstOpenTransactionOffset()));
-        KeyOffsets keys = KeyOffsets.within(config.dedupeBufferBytes(), limit - part.from());
+        SecureRandom secrets = new SecureRandom();
+        SipHash hash = new SipHash(secrets.nextLong(), secrets.nextLong());
+        KeyOffsets keys = KeyOffsets.within(config.dedupeBufferBytes(), limit - part.from(), hash);
         DirtyScan dirty = new DirtyScan(keys, part.from(), limit);
         forEachDirty(limit, scanner -> {
             if (dirty.needsTransactions(scanner.batch())) {
