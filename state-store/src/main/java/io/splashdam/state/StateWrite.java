@@ -18,6 +18,6 @@ public interface StateWrite {
      */
     void position(int store, long nextOffset, long inStepMs);
 
-    /** Applies all changes. */
+    /** Applies all changes since the last call. */
     void apply();
 }

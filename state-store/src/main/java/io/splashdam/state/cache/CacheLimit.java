@@ -64,7 +64,12 @@ public final class CacheLimit {
     }
 
     public long unwrittenBytes() {
-        return smallWritesLeft > 0 ? uncommittedBytes : unwrittenBytes;
+        return wantsSmallWrites() ? uncommittedBytes : unwrittenBytes;
+    }
+
+    /** Returns true while range queries make it costly to keep many unwritten entries. */
+    public boolean wantsSmallWrites() {
+        return smallWritesLeft > 0;
     }
 
     public long uncommittedBytes() {

@@ -2,7 +2,6 @@ package io.splashdam.state.cache;
 
 import java.util.Arrays;
 import java.util.function.IntPredicate;
-import java.util.stream.IntStream;
 
 /**
  * Sorts the unwritten slots of a cache by the beginning of their keys, because RocksDB inserts ascending keys faster.
@@ -16,15 +15,20 @@ public final class KeyOrder {
 
     private KeyOrder() {}
 
-    /** Returns the needed slots in the lower halves of the elements. */
-    public static long[] ofUnwritten(StoreCache cache, IntPredicate isNeeded) {
-        long[] slots = IntStream.range(0, cache.unwrittenCount())
-                .map(cache::unwrittenSlot)
-                .filter(isNeeded)
-                .asLongStream()
-                .toArray();
-        sort(cache, slots, 0, slots.length, 0);
-        return slots;
+    /** Returns the needed slots. */
+    public static int[] ofUnwritten(StoreCache cache, IntPredicate isNeeded) {
+        // The upper half of an element is for a part of its key.
+        long[] slots = new long[cache.unwrittenCount()];
+        int count = 0;
+        for (int i = 0; i < slots.length; i++) {
+            if (isNeeded.test(cache.unwrittenSlot(i))) {
+                slots[count++] = cache.unwrittenSlot(i);
+            }
+        }
+        sort(cache, slots, 0, count, 0);
+        int[] sorted = new int[count];
+        Arrays.setAll(sorted, i -> (int) slots[i]);
+        return sorted;
     }
 
     /** Sorts by the four bytes at {@code position}, and then each run of equal ones by the next four. */

@@ -44,8 +44,8 @@ public final class RestoredEntries {
 
     /** Adds all entries to a write, and forgets them. */
     public void moveTo(StateWrite write) {
-        for (long sorted : KeyOrder.ofUnwritten(entries, slot -> true)) {
-            entries.addTo(write, store, (int) sorted);
+        for (int sorted : KeyOrder.ofUnwritten(entries, slot -> true)) {
+            entries.addTo(write, store, sorted);
         }
         entries.clear();
         bytesUntilWrite = WRITE_BYTES;

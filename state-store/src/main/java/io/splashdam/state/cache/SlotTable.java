@@ -28,6 +28,9 @@ public abstract sealed class SlotTable permits StoreCache {
     static final int DIRTY = 1;
     static final int RECENTLY_USED = 2;
     static final int UNWRITTEN = 4;
+
+    /** The backend is known to have no value for the key. A deletion then need not be written. */
+    static final int NOT_IN_BACKEND = 8;
     // The higher bits of the marks contain the capacity that is reserved for the committed value.
     static final int BEFORE_CAPACITY_SHIFT = 4;
 
@@ -67,6 +70,7 @@ public abstract sealed class SlotTable permits StoreCache {
     /** The capacity reserved after a new key for its value. Most values are as long as the last one that was moved. */
     int usualValueCapacity;
 
+    private volatile boolean isComplete;
     private int[] unknown = new int[64];
     int unknownCount;
 
@@ -86,8 +90,8 @@ public abstract sealed class SlotTable permits StoreCache {
     }
 
     /**
-     * Returns the slot of a key. The value of a new slot is {@link #UNKNOWN} until it is loaded; see {@link
-     * #unknownSlot}.
+     * Returns the slot of a key. The value of a new slot is {@link #UNKNOWN} until it is loaded, unless the table
+     * {@linkplain #isComplete is complete}; see {@link #unknownSlot}.
      */
     public int slot(byte[] bytes, int at, int length) {
         int guess = nextExpected < expectedCount ? expected[nextExpected++] : slots;
@@ -196,6 +200,10 @@ public abstract sealed class SlotTable permits StoreCache {
         if (slots * 2 > table.length) {
             growTable();
         }
+        if (isComplete) {
+            setAbsent(slot);
+            return slot;
+        }
         fields[(slot << SLOT_SHIFT) + VALUE_LENGTH] = UNKNOWN;
         if (unknownCount == unknown.length) {
             unknown = Arrays.copyOf(unknown, unknownCount * 2);
@@ -219,6 +227,21 @@ public abstract sealed class SlotTable permits StoreCache {
         return slot;
     }
 
+    /** Records that the backend has no value for a slot that was unknown. */
+    void setAbsent(int slot) {
+        fields[(slot << SLOT_SHIFT) + VALUE_LENGTH] = ABSENT;
+        fields[(slot << SLOT_SHIFT) + MARKS] |= NOT_IN_BACKEND;
+    }
+
+    /** Returns true while each key that has a value has a slot. May be called by any thread. */
+    public boolean isComplete() {
+        return isComplete;
+    }
+
+    public void setComplete(boolean isOn) {
+        isComplete = isOn;
+    }
+
     public boolean hasUnknown() {
         return unknownCount > 0;
     }
@@ -235,7 +258,7 @@ public abstract sealed class SlotTable permits StoreCache {
             if (valueLength(slot) == UNKNOWN && mayExist.test(slot)) {
                 unknown[kept++] = slot;
             } else if (valueLength(slot) == UNKNOWN) {
-                fields[(slot << SLOT_SHIFT) + VALUE_LENGTH] = ABSENT;
+                setAbsent(slot);
             }
         }
         unknownCount = kept;

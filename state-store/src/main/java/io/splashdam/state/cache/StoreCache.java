@@ -53,7 +53,7 @@ public final class StoreCache extends SlotTable {
     }
 
     public synchronized void fillAbsent(int slot) {
-        fields[(slot << SLOT_SHIFT) + VALUE_LENGTH] = ABSENT;
+        setAbsent(slot);
     }
 
     /** Sets the value of a slot and marks it as dirty. The caller holds the lock. */
@@ -208,6 +208,7 @@ public final class StoreCache extends SlotTable {
         if (valueLength(slot) < 0) {
             write.delete(store, arena, keyAt(slot), keyLength(slot));
         } else {
+            fields[(slot << SLOT_SHIFT) + MARKS] &= ~NOT_IN_BACKEND;
             write.put(store, arena, keyAt(slot), keyLength(slot), arena, valueAt(slot), valueLength(slot));
         }
     }
@@ -215,7 +216,8 @@ public final class StoreCache extends SlotTable {
     /** Marks all entries as written to the backend. No entry may be dirty. */
     public synchronized void clearUnwritten() {
         for (int i = 0; i < unwrittenCount; i++) {
-            fields[(unwritten[i] << SLOT_SHIFT) + MARKS] &= ~UNWRITTEN;
+            int marksAt = (unwritten[i] << SLOT_SHIFT) + MARKS;
+            fields[marksAt] = fields[marksAt] & ~UNWRITTEN | (valueLength(unwritten[i]) < 0 ? NOT_IN_BACKEND : 0);
         }
         unwrittenCount = 0;
         unwrittenBytes = 0;
@@ -319,6 +321,11 @@ public final class StoreCache extends SlotTable {
         return (fields[(slot << SLOT_SHIFT) + MARKS] & UNWRITTEN) != 0;
     }
 
+    /** Returns false if the backend is known to have no value for the key of a slot. */
+    public boolean mayBeInBackend(int slot) {
+        return (fields[(slot << SLOT_SHIFT) + MARKS] & NOT_IN_BACKEND) == 0;
+    }
+
     /** Returns a number that changes when slots become invalid. */
     public int numbering() {
         return numbering;
@@ -356,7 +363,7 @@ public final class StoreCache extends SlotTable {
                 fields[fieldsAt + VALUE_AT] = valueAt;
                 fields[fieldsAt + VALUE_LENGTH] = valueLength(slot);
                 fields[fieldsAt + VALUE_CAPACITY] = neededCapacity(slot);
-                fields[fieldsAt + MARKS] = fields[(slot << SLOT_SHIFT) + MARKS] & (DIRTY | UNWRITTEN);
+                fields[fieldsAt + MARKS] = fields[(slot << SLOT_SHIFT) + MARKS] & (DIRTY | UNWRITTEN | NOT_IN_BACKEND);
                 fields[fieldsAt + BEFORE_AT] = 0;
                 fields[fieldsAt + BEFORE_LENGTH] = committedLength(slot);
                 used = valueAt + neededCapacity(slot);

@@ -58,6 +58,9 @@ public final class RocksBackend implements StateBackend {
     /** The column families of the stores, by index. */
     private final ColumnFamilyHandle[] families;
 
+    /** A handle needs a native call for its id. */
+    private final int[] familyIds;
+
     private final byte[][] positionKeys;
     private final long[] positions;
     private final long[] inSyncMs;
@@ -75,12 +78,14 @@ public final class RocksBackend implements StateBackend {
         this.handles = opened.handles;
         this.meta = opened.handle(ColumnFamilies.META);
         this.families = new ColumnFamilyHandle[specs.size()];
+        this.familyIds = new int[specs.size()];
         this.positionKeys = new byte[specs.size()][];
         this.positions = new long[specs.size()];
         this.inSyncMs = new long[specs.size()];
         for (int i = 0; i < families.length; i++) {
             String name = specs.get(i).storedName();
             families[i] = opened.handle(name.getBytes(StandardCharsets.UTF_8));
+            familyIds[i] = families[i].getID();
             positionKeys[i] = (POSITION_PREFIX + name).getBytes(StandardCharsets.UTF_8);
             byte[] stored = database.get(meta, positionKeys[i]);
             positions[i] =
@@ -316,6 +321,7 @@ public final class RocksBackend implements StateBackend {
                 handles.remove(families[store]);
                 families[store].close();
                 families[store] = database.createColumnFamily(new ColumnFamilyDescriptor(name, options.family(name)));
+                familyIds[store] = families[store].getID();
                 handles.add(families[store]);
             }
         } catch (RocksDBException e) {
@@ -388,7 +394,7 @@ public final class RocksBackend implements StateBackend {
 
         @Override
         public void put(int store, byte[] key, int keyAt, int keyLength, byte[] value, int valueAt, int valueLength) {
-            encoder.put(families[store].getID(), key, keyAt, keyLength, value, valueAt, valueLength);
+            encoder.put(familyIds[store], key, keyAt, keyLength, value, valueAt, valueLength);
             if (++puts[store] == RocksOptions.PUTS_OF_LARGE_STORE) {
                 enlargeFilter(store);
             }
@@ -396,12 +402,12 @@ public final class RocksBackend implements StateBackend {
 
         @Override
         public void delete(int store, byte[] key, int keyAt, int keyLength) {
-            encoder.delete(families[store].getID(), key, keyAt, keyLength);
+            encoder.delete(familyIds[store], key, keyAt, keyLength);
         }
 
         @Override
         public void deleteRange(int store, byte[] from, byte[] to) {
-            encoder.deleteRange(families[store].getID(), from, to);
+            encoder.deleteRange(familyIds[store], from, to);
         }
 
         @Override

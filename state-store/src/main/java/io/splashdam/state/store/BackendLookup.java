@@ -20,9 +20,6 @@ final class BackendLookup {
     private byte[][] lookupKeys = new byte[16][];
     private byte[] @Nullable [] lookupValues = new byte[16][];
 
-    /** True while the cache has all entries of the store. */
-    private volatile boolean isCacheComplete;
-
     BackendLookup(StoreShape shape, int index, StateBackend backend, StoreCache cache, CacheLimit limit) {
         this.shape = shape;
         this.index = index;
@@ -36,17 +33,9 @@ final class BackendLookup {
         return written;
     }
 
-    boolean isCacheComplete() {
-        return isCacheComplete;
-    }
-
-    void setCacheComplete(boolean isOn) {
-        isCacheComplete = isOn;
-    }
-
     /** Returns false if the backend cannot have a key with this time that the cache lacks. */
     private boolean needsLookup(long timeMs) {
-        return !isCacheComplete && written.mayContain(timeMs);
+        return !cache.isComplete() && written.mayContain(timeMs);
     }
 
     /** Returns the value of a key that is not on the heap, and counts it as a miss of the cache. */

@@ -146,8 +146,8 @@ public final class RawStore {
     }
 
     /**
-     * Lets the cache of an empty key-value store keep all entries, as long as it can grow. No key then needs a lookup in the backend. This suits
-     * entries that are read again and then deleted, like timers.
+     * Lets the cache of an empty key-value store keep all entries, as long as it can grow. No key then needs a lookup in the backend, and
+     * only a flush writes the entries. This suits entries that are read again and then deleted, like timers.
      */
     public void keepCacheComplete() {
         writeBack.keepCacheComplete();
@@ -155,7 +155,7 @@ public final class RawStore {
 
     /** Returns true while the cache {@linkplain #keepCacheComplete has all entries}. */
     public boolean isCacheComplete() {
-        return lookup.isCacheComplete();
+        return cache.isComplete();
     }
 
     /** Returns the time by which the entries expire. */
@@ -235,6 +235,15 @@ public final class RawStore {
     /** Sets the value of a key. */
     public void put(byte[] key, byte[] value) {
         put(slot(key, 0, key.length), value, 0, value.length);
+    }
+
+    /** Sets the value of a key that is known to have none. If it is deleted before the next write, it never reaches the backend. */
+    public void putNew(byte[] key, byte[] value) {
+        int slot = slot(key, 0, key.length);
+        if (cache.valueLength(slot) == StoreCache.UNKNOWN) {
+            cache.fillAbsent(slot);
+        }
+        put(slot, value, 0, value.length);
     }
 
     /** Deletes a key. */

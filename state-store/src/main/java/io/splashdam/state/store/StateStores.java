@@ -4,6 +4,7 @@ import io.splashdam.state.ExternalStore;
 import io.splashdam.state.StateBackend;
 import io.splashdam.state.StateCursor;
 import io.splashdam.state.StateWrite;
+import io.splashdam.state.StoreShape;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.state.cache.CacheSize;
 import java.util.ArrayList;
@@ -12,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * Holds the stores of one task, which commit together.
@@ -205,7 +207,10 @@ public final class StateStores implements AutoCloseable {
      */
     public void write(long nowMs) {
         StateWrite write = backend.write();
-        writeBacks.forEach(each -> each.writeTo(write));
+        Map<Boolean, List<RawStore>> byKind =
+                stores.stream().collect(Collectors.partitioningBy(this::mayPrecedePosition));
+        byKind.getOrDefault(true, List.of()).forEach(store -> store.writeBack().writeTo(write, true));
+        byKind.getOrDefault(false, List.of()).forEach(store -> store.writeBack().writeTo(write, false));
         for (int i = 0; i < stores.size(); i++) {
             Long moved = positions.get(stores.get(i).name());
             if (moved != null) {
@@ -222,6 +227,16 @@ public final class StateStores implements AutoCloseable {
         if (hasExternal() && !hasUncommitted()) {
             externals.values().forEach(ExternalStore::flush);
         }
+    }
+
+    /**
+     * Returns true if committed entries of a store may reach the backend before their position. After a crash in between, the restore repeats
+     * them, which has no further effect on a key-value store. A store without a changelog could not catch up with it.
+     */
+    private boolean mayPrecedePosition(RawStore store) {
+        return store.spec().shape().kind() == StoreShape.Kind.KEY_VALUE
+                && position(store.name()) != StateBackend.NO_POSITION
+                && stores.stream().allMatch(each -> each.spec().hasOwnChangelog());
     }
 
     /**
@@ -271,7 +286,7 @@ public final class StateStores implements AutoCloseable {
     public void addRestored(String store, StateWrite write) {
         WriteBack filled = writeBacks.get(indexOf(store));
         filled.onCommitted();
-        filled.writeTo(write);
+        filled.writeTo(write, false);
     }
 
     /** Called when the entries that {@link #addRestored} added have been written. */

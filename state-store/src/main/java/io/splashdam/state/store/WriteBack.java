@@ -17,6 +17,9 @@ import org.jspecify.annotations.Nullable;
 final class WriteBack {
     private static final byte[] NO_BYTES = {};
 
+    /** A part of a write is copied several times, and stays in the processor's cache meanwhile. */
+    private static final int PART_BYTES = 256 << 10;
+
     private final RawStore store;
     private final int index;
     private final StoreCache cache;
@@ -53,16 +56,22 @@ final class WriteBack {
 
     /** Returns true if a commit alone does not make room. */
     boolean needsWrite() {
-        return cache.sizeBytes() + versionBytes() > limit.bytes() || cache.unwrittenBytes() > limit.unwrittenBytes();
+        return cache.sizeBytes() + versionBytes() > limit.bytes()
+                || (cache.unwrittenBytes() > limit.unwrittenBytes()
+                        && (!cache.isComplete() || limit.wantsSmallWrites()));
     }
 
     /**
-     * Tries to make room in a window or session store without a write, so that entries that expire soon never reach the
+     * Tries to make room in a complete cache or in a window or session store without a write, so that short-lived entries never reach the
      * backend (docs/internals/design/stores.md). All changes must have been committed, and all slots become invalid.
      *
      * @return false if the store still {@linkplain #needsWrite needs a write}
      */
     boolean avoidWrite() {
+        if (cache.isComplete()) {
+            dropDeletedOrGrow();
+            return !needsWrite();
+        }
         if (store.spec().shape().kind().suffixBytes() == 0 || external != null) {
             return false;
         }
@@ -73,18 +82,29 @@ final class WriteBack {
     }
 
     private boolean dropObsolete() {
-        store.load();
         long firstReadMs = storeSegments.firstReadableMs();
         IntPredicate isNeeded = slot -> {
             long timeMs = lookup.timeMs(slot);
             // A change must replace what the backend has, even if it is a deletion or has expired.
-            return (cache.valueLength(slot) >= 0 && timeMs >= firstReadMs)
-                    || (cache.isUnwritten(slot) && written.mayContain(timeMs));
+            return (cache.valueLength(slot) >= 0 && timeMs >= firstReadMs) || replacesWritten(slot);
         };
         return retain(isNeeded, limit.maxRetainedBytes());
     }
 
+    private void dropDeletedOrGrow() {
+        if (cache.sizeBytes() > limit.bytes()
+                && !retain(slot -> cache.valueLength(slot) >= 0 || replacesWritten(slot), limit.bytes() / 2)) {
+            limit.grow();
+        }
+    }
+
+    /** Returns true if a slot has changed, and the backend may have an earlier value. */
+    private boolean replacesWritten(int slot) {
+        return cache.isUnwritten(slot) && cache.mayBeInBackend(slot) && written.mayContain(lookup.timeMs(slot));
+    }
+
     private boolean retain(IntPredicate isNeeded, long maxLeftBytes) {
+        store.load();
         synchronized (cache) {
             store.reader().clearSorted();
             objects.clear();
@@ -108,21 +128,30 @@ final class WriteBack {
     /**
      * Adds all changes that are not in the backend yet to a write. All of them must have been committed, because the
      * backend must not be ahead of the changelog.
+     *
+     * @param isInParts true to apply the write after each part, so that no copy of all changes is needed
      */
-    void writeTo(StateWrite write) {
+    void writeTo(StateWrite write, boolean isInParts) {
         if (cache.dirtyCount() > 0) {
             throw new IllegalStateException("Expected store " + store.name()
                     + " to have no uncommitted changes, but found " + cache.dirtyCount());
         }
         byte[] below = storeSegments.deletedBelow();
         // The range deletion removes the entries below its bound.
-        long[] slots = KeyOrder.ofUnwritten(
+        int[] slots = KeyOrder.ofUnwritten(
                 cache,
                 slot -> (below == null || !isBelow(below, slot))
-                        && (cache.valueLength(slot) >= 0 || written.mayContain(lookup.timeMs(slot))));
-        for (long sorted : slots) {
-            written.onWrite(lookup.timeMs((int) sorted));
-            cache.addTo(write, index, (int) sorted);
+                        && (cache.valueLength(slot) >= 0 || replacesWritten(slot)));
+        long partBytes = 0;
+        for (int i = 0; i < slots.length; i++) {
+            cache.prefetch(slots, i, slots.length);
+            written.onWrite(lookup.timeMs(slots[i]));
+            cache.addTo(write, index, slots[i]);
+            partBytes += cache.keyLength(slots[i]) + Math.max(0, cache.valueLength(slots[i]));
+            if (isInParts && partBytes >= PART_BYTES) {
+                write.apply();
+                partBytes = 0;
+            }
         }
         if (below != null) {
             write.deleteRange(index, NO_BYTES, below);
@@ -174,19 +203,13 @@ final class WriteBack {
         }
         storeSegments.onWritten();
         limit.onWritten();
-        if (needsWrite() && lookup.isCacheComplete()) {
+        if (cache.isComplete()) {
             dropDeletedOrGrow();
         }
         if (needsWrite()) {
-            lookup.setCacheComplete(false);
+            cache.setComplete(false);
             objects.clear();
             cache.trim(limit.bytes());
-        }
-    }
-
-    private void dropDeletedOrGrow() {
-        if (!retain(slot -> cache.valueLength(slot) >= 0, limit.bytes() / 2)) {
-            limit.grow();
         }
     }
 
@@ -194,7 +217,7 @@ final class WriteBack {
     void keepCacheComplete() {
         written.read();
         if (!written.mayContain(0)) {
-            lookup.setCacheComplete(true);
+            cache.setComplete(true);
         }
     }
 
@@ -205,11 +228,11 @@ final class WriteBack {
     /** Called before a restore writes to the backend, which the cache does not notice. */
     void onRestoring() {
         written.reset();
-        lookup.setCacheComplete(false);
+        cache.setComplete(false);
     }
 
     void clear() {
-        lookup.setCacheComplete(false);
+        cache.setComplete(false);
         objects.clear();
         cache.clear();
         clearVersionChanges();

@@ -82,6 +82,45 @@ class RocksRestoreTest {
     }
 
     @Test
+    void entriesThatHaveBeenWrittenBeforeTheirPositionAreRestoredAgain() {
+        try (StateStores stores = open()) {
+            put(stores, "a", "1");
+            stores.commit(Map.of("s", log.end()), 1000);
+        }
+        log.add("a", "2");
+        log.add("b", "1");
+        log.add("a", "3");
+        // A crash has interrupted a write after its first part.
+        try (RocksBackend backend = RocksBackend.open(temp.resolve("0_0"), SPECS, RocksMemory.shared(32 << 20))) {
+            backend.write().put(0, bytes("a"), 0, 1, bytes("3"), 0, 1);
+            backend.write().apply();
+        }
+
+        try (StateStores stores = open()) {
+            assertThat(restore(stores, 2000).plan()).isEqualTo(new RestorePlan.Tail(1, 4));
+            assertThat(content(stores)).isEqualTo(Map.of("a", "3", "b", "1"));
+        }
+    }
+
+    @Test
+    void aWriteInSeveralPartsLeavesAllEntriesAndTheirPosition() {
+        Map<String, String> expected;
+        try (StateStores stores = open()) {
+            restore(stores, 1000);
+            for (int key = 0; key < 800; key++) {
+                put(stores, "key" + key, key + "-".repeat(1_000));
+            }
+            expected = content(stores);
+            stores.commit(Map.of("s", log.end()), 1000);
+        }
+
+        try (StateStores stores = open()) {
+            assertThat(restore(stores, 2000).plan()).isEqualTo(new RestorePlan.Complete(800));
+            assertThat(content(stores)).hasSize(800).isEqualTo(expected);
+        }
+    }
+
+    @Test
     void aStoreAheadOfItsLogIsRestoredFromTheBeginningWithTheReason() {
         try (StateStores stores = open()) {
             put(stores, "a", "1");

@@ -148,7 +148,11 @@ class GrowingCacheTest {
         stores.store("s").keepCacheComplete();
 
         update(stores, 12_000, 2);
-        assertThat(backend.puts).isGreaterThan(12_000);
+        assertThat(backend.puts).isZero();
+        stores.commit(Map.of("s", offset));
+        stores.write();
+        assertThat(backend.puts).isEqualTo(12_000);
+        update(stores, 12_000, 1);
         assertThat(backend.lookups).isZero();
 
         assertThat(update(stores, 20_000, 1).bytes).isLessThanOrEqualTo(OWN_BYTES + POOL_BYTES + ENTRY_BYTES);
@@ -173,6 +177,33 @@ class GrowingCacheTest {
         List<byte[]> values = new ArrayList<>();
         store.reader().forEachValue(values::add);
         assertThat(values).hasSize(100);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void onlyTheDeletionsOfWrittenEntriesAreWritten(boolean isComplete) {
+        CountingBackend backend = new CountingBackend(new MemoryBackend(1));
+        StateStores stores = open(growing, backend);
+        RawStore store = stores.store("s");
+        if (isComplete) {
+            store.keepCacheComplete();
+        }
+        store.putNew(new byte[1], new byte[8]);
+        stores.commit(Map.of());
+        stores.write();
+
+        store.delete(new byte[1]);
+        for (int i = 0; i < 5 * OWN_ENTRIES; i++) {
+            byte[] key = ByteBuffer.allocate(4).putInt(i).array();
+            store.putNew(key, new byte[8]);
+            store.delete(key);
+            commitIfFull(stores);
+        }
+        stores.commit(Map.of());
+        stores.write();
+
+        assertThat(backend.deletions).isEqualTo(1);
+        assertThat(backend.range(0, null, null).next()).isFalse();
     }
 
     private static StateStores open(CacheSize size) {
