@@ -121,6 +121,36 @@ class PatternsIT {
         assertThat(CONDITION_CALLS).hasValueLessThan(40L * count);
     }
 
+    @Test
+    void aLateBatchOfManyBusyKeysCostsFewReplaysOfEach() throws Exception {
+        int keys = 100;
+        int events = 200;
+        Pattern<String> pattern = Pattern.<String>begin("failed", PatternsIT::countAndTestFailure)
+                .atLeast(3)
+                .followedBy("passed", attempt -> attempt.startsWith("passed"))
+                .within(Duration.ofHours(1));
+        IntFunction<String> attempt = ms -> (ms == events - 3 ? "passed " : "failed ") + ms;
+        for (int parity : new int[] {0, 1}) {
+            try (var writer = TopicWriter.of(splashdam, "attempts", TEXT, TEXT)) {
+                for (int ms = parity; ms < events; ms += 2) {
+                    for (int key = 0; key < keys; key++) {
+                        var _ = writer.write("card" + key, attempt.apply(ms), START_MS + ms);
+                    }
+                }
+            }
+            CONDITION_CALLS.set(0);
+            try (Pipeline pipeline =
+                    definition(pattern).set("late.records.max.percent", 100).build(Embedded.on(splashdam))) {
+                var _ = pipeline.run(new RunOptions());
+            }
+        }
+
+        String failures =
+                IntStream.range(0, events - 3).mapToObj(attempt).toList().toString();
+        assertThat(alerts()).hasSize(keys).allMatch(alert -> alert.contains("{failed=" + failures + ", passed="));
+        assertThat(CONDITION_CALLS).hasValueLessThan(6L * keys * events);
+    }
+
     private static boolean countAndTestFailure(String attempt) {
         CONDITION_CALLS.incrementAndGet();
         if (attempt.equals("broken")) {

@@ -44,10 +44,10 @@ final class Cohorts {
         return isRelevant ? new Move(event, ofCohorts, begun, Math.max(keptEvents, trackedEvents), endsOldest) : null;
     }
 
-    private static long trackedEvents(List<Branch> branches) {
+    private long trackedEvents(List<Branch> branches) {
         long count = 0;
-        for (Branch branch : branches) {
-            count += branch.taken() == null ? 0 : branch.taken().count;
+        for (int i = 0; automaton.seesMatch && i < branches.size(); i++) {
+            count += branches.get(i).taken() instanceof TakenEvents taken ? taken.count : 0;
         }
         return count;
     }

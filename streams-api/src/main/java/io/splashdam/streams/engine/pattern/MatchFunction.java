@@ -106,10 +106,10 @@ public final class MatchFunction implements KeyFunction {
         return true;
     }
 
-    /** A late record costs as much as its key has events. As many further entries of the queue are therefore searched for late records of the key. */
+    /** A late record costs as much as its key has events. It therefore takes up to as many further late records of the key along. */
     private void insert(Field value, OpenKey key, KeyCall call) {
-        int maxEntries = (int) Math.clamp(pattern.limit() - key.log.size() - 1, 0, key.log.size());
-        call.takeQueued(maxEntries, key.log.lastMs(), queued -> {
+        int maxCount = (int) Math.clamp(pattern.limit() - key.log.size() - 1, 0, key.log.size());
+        call.takeQueued(maxCount, key.log.lastMs(), queued -> {
             List<KeptEvent> late = new ArrayList<>();
             late.add(toKeep(value, call.timeMs(), key));
             queued.forEach(row -> late.add(toKeep(row.value(), row.timestampMs(), key)));
@@ -160,6 +160,7 @@ public final class MatchFunction implements KeyFunction {
     @Override
     public void onTimer(Timer timer, KeyCall call) {
         OpenKey key = open(call);
+        key.hasCleanup = false;
         key.matcher.report(timer.time().toEpochMilli(), findingsTo(call));
         save(key, call);
     }
@@ -179,6 +180,14 @@ public final class MatchFunction implements KeyFunction {
     private void save(OpenKey key, KeyCall call) {
         key.log.save(key.matcher);
         cache.update(key);
+        boolean needsCleanup = key.log.size() > 0 && !key.matcher.hasTimedResults();
+        if (!needsCleanup || !key.hasCleanup) {
+            setTimer(key, call);
+        }
+        key.hasCleanup = needsCleanup;
+    }
+
+    private static void setTimer(OpenKey key, KeyCall call) {
         if (key.log.size() == 0) {
             call.cancelTimer(DEADLINE);
             call.cancelTimer(CLEANUP);

@@ -16,6 +16,9 @@ final class OpenKey {
     final EventLog log;
     KeyMatcher matcher;
 
+    /** True if the key is known to have the timer that only removes its events. The store of the timers then need not be read. */
+    boolean hasCleanup;
+
     /** What the cache has counted for this key, or 0 if it is not in the cache. */
     long countedBytes;
 

@@ -73,6 +73,11 @@ final class DueQueue {
         return entry;
     }
 
+    /** Returns the place before all entries of a time. */
+    byte[] startOf(long timeMs) {
+        return entry(timeMs, 0, NO_VALUE);
+    }
+
     static long timeMs(byte[] entry) {
         return (long) LONG.get(entry, 1);
     }
@@ -97,12 +102,9 @@ final class DueQueue {
         return Arrays.copyOfRange(entry, KEY_AT, entry.length);
     }
 
-    static boolean hasKey(byte[] entry, byte[] key) {
-        return Arrays.equals(entry, KEY_AT, entry.length, key, 0, key.length);
-    }
-
+    /** Adds an entry that the queue does not have. */
     void put(byte[] entry, byte[] value) {
-        store.put(entry, value);
+        store.putNew(entry, value);
         if (isLoaded(entry)) {
             loaded.add(entry);
             limitLoaded();
@@ -139,7 +141,7 @@ final class DueQueue {
             unstored.add(entry);
             limitLoaded();
         } else {
-            store.put(entry, NO_VALUE);
+            store.putNew(entry, NO_VALUE);
         }
     }
 
@@ -161,7 +163,7 @@ final class DueQueue {
         change(undeleted, store::delete);
         undeleted.clear();
         if (unstored.size() > 0) {
-            change(unstored.head(Integer.MAX_VALUE, NEVER), entry -> store.put(entry, NO_VALUE));
+            change(unstored.head(Integer.MAX_VALUE, NEVER), entry -> store.putNew(entry, NO_VALUE));
             unstored.clear();
         }
     }
@@ -209,18 +211,33 @@ final class DueQueue {
         return loaded.head(maxCount, beforeMs);
     }
 
+    /** Returns at most so many of the entries from a place on, as far as they are before a time. It does not load them. */
+    List<byte[]> from(byte[] from, int maxCount, long beforeMs) {
+        List<byte[]> found = loaded.from(from, maxCount, beforeMs);
+        byte[] to = startOf(beforeMs);
+        byte[] next = isLoaded(from) ? unloaded : from;
+        while (next != null && found.size() < maxCount && Arrays.compareUnsigned(next, to) < 0) {
+            next = readPage(next, to, maxCount - found.size(), found::add);
+        }
+        return found;
+    }
+
     private void loadPage(byte[] from) {
-        byte[] endOfPage = Objects.requireNonNull(store.reader().endOfPage(from, end, PAGE_ENTRIES));
+        unloaded = readPage(from, end, PAGE_ENTRIES, loaded::add);
+    }
+
+    /** Reads the first entries of a range from the store. Returns where the others begin, or null if there are none. */
+    private byte @Nullable [] readPage(byte[] from, byte[] to, int maxCount, Consumer<byte[]> into) {
+        byte[] endOfPage = Objects.requireNonNull(store.reader().endOfPage(from, to, maxCount));
         try (StateCursor cursor = store.range(from, endOfPage)) {
             for (int count = 0; cursor.next(); count++) {
-                if (count == PAGE_ENTRIES) {
-                    unloaded = cursor.key();
-                    return;
+                if (count == maxCount) {
+                    return cursor.key();
                 }
-                loaded.add(cursor.key());
+                into.accept(cursor.key());
             }
         }
-        unloaded = Arrays.equals(endOfPage, end) ? null : endOfPage;
+        return Arrays.equals(endOfPage, to) ? null : endOfPage;
     }
 
     /** Returns the last entry that passes a test, or null. */

@@ -52,7 +52,7 @@ public final class KeyCall implements KeyContext<Object, Object, Object> {
             timers.apply();
         }
         for (int i = 0; i < taken.size(); i++) {
-            stores.byEventTime.delete(taken.get(i).entry());
+            stores.records.delete(taken.get(i).entry());
         }
         if (results != null) {
             results.forEach(output::forward);
@@ -62,12 +62,12 @@ public final class KeyCall implements KeyContext<Object, Object, Object> {
     /**
      * Offers the next records of this key, so that a function can process a batch of late records together.
      *
-     * @param maxEntries limits the queued records and timers of all keys that are searched
+     * @param maxCount limits the offered records, and the work of finding them
      * @param beforeMs must not be after the time of an earlier call, so that the records are due
      * @param taker returns how many of the first records it has processed. The function is not called with these
      */
-    public void takeQueued(int maxEntries, long beforeMs, ToIntFunction<List<Row>> taker) {
-        List<Queued> offered = stores.records.ofKey(keyBytes, maxEntries, beforeMs);
+    public void takeQueued(int maxCount, long beforeMs, ToIntFunction<List<Row>> taker) {
+        List<Queued> offered = stores.records.ofKey(keyBytes, maxCount, beforeMs);
         taken = offered.subList(
                 0, taker.applyAsInt(offered.stream().map(Queued::row).toList()));
     }

@@ -18,6 +18,7 @@ final class QueuedRecords {
     private static final int MAX_BATCH_BYTES = 16 << 20;
 
     private final DueQueue queue;
+    private final RecordsByKey byKey;
     private final String store;
     private final Codec<?> keys;
     private final Codec<?> values;
@@ -30,6 +31,7 @@ final class QueuedRecords {
 
     QueuedRecords(DueQueue queue, String store, Codec<?> keys, Codec<?> values) {
         this.queue = queue;
+        this.byKey = new RecordsByKey(queue);
         this.store = store;
         this.keys = keys;
         this.values = values;
@@ -41,7 +43,9 @@ final class QueuedRecords {
         var source = BufferedChange.Source.of(in.origin());
         buffer.clear();
         new BufferedChange(0, in.timestampMs(), source, in.headers(), null, null, value).write(buffer);
-        queue.put(queue.entry(in.timestampMs(), number, key), Arrays.copyOf(buffer.array(), buffer.size()));
+        byte[] entry = queue.entry(in.timestampMs(), number, key);
+        queue.put(entry, Arrays.copyOf(buffer.array(), buffer.size()));
+        byKey.onAdded(entry);
     }
 
     Row read(byte[] entry, byte[] key) {
@@ -54,15 +58,23 @@ final class QueuedRecords {
                 queued.source().origin());
     }
 
-    /** Returns the records of a key among so many of the first entries, as far as they are before a time. */
-    List<Queued> ofKey(byte[] key, int maxEntries, long beforeMs) {
+    /** Deletes the first record of a key. */
+    void delete(byte[] entry) {
+        queue.delete(entry);
+        byKey.onDeleted(entry);
+    }
+
+    /** Returns at most so many of the first records of a key that are before a time. It searches as many further entries of the queue. */
+    List<Queued> ofKey(byte[] key, int maxCount, long beforeMs) {
+        byKey.search(maxCount, beforeMs);
         List<Queued> found = new ArrayList<>();
         long bytes = 0;
-        for (byte[] entry : queue.head(maxEntries, beforeMs)) {
-            if (bytes < MAX_BATCH_BYTES && !DueQueue.isTimer(entry) && DueQueue.hasKey(entry, key)) {
-                found.add(new Queued(entry, read(entry, key)));
-                bytes += found.getLast().row.value().length();
+        for (byte[] entry : byKey.of(key)) {
+            if (found.size() == maxCount || bytes >= MAX_BATCH_BYTES || DueQueue.timeMs(entry) >= beforeMs) {
+                break;
             }
+            found.add(new Queued(entry, read(entry, key)));
+            bytes += found.getLast().row.value().length();
         }
         return found;
     }

@@ -204,16 +204,28 @@ final class SortedEntries {
 
     /** Returns at most so many of the first entries, as far as they are before a time. */
     List<byte[]> head(int maxCount, long beforeMs) {
-        List<byte[]> head = new ArrayList<>();
-        for (Run run : runs) {
-            for (int index = run.from; index < run.to; index++) {
-                if (head.size() == maxCount || run.timesMs[index] >= beforeMs) {
-                    return head;
+        return from(0, runs.getFirst().from, maxCount, beforeMs);
+    }
+
+    /** Does what {@link #head} does for the entries that are not less than the given one. */
+    List<byte[]> from(byte[] entry, int maxCount, long beforeMs) {
+        long timeMs = DueQueue.timeMs(entry);
+        int number = runOf(timeMs, entry);
+        return from(number, runs.get(number).search(timeMs, entry), maxCount, beforeMs);
+    }
+
+    private List<byte[]> from(int firstRun, int firstIndex, int maxCount, long beforeMs) {
+        List<byte[]> found = new ArrayList<>();
+        for (int number = firstRun; number < runs.size(); number++) {
+            Run run = runs.get(number);
+            for (int index = number == firstRun ? firstIndex : run.from; index < run.to; index++) {
+                if (found.size() == maxCount || run.timesMs[index] >= beforeMs) {
+                    return found;
                 }
-                head.add(run.entries[index]);
+                found.add(run.entries[index]);
             }
         }
-        return head;
+        return found;
     }
 
     /** Returns the last entry that passes a test, or null. */

@@ -313,7 +313,7 @@ public final class TimerOperator implements Operator {
         }
         byte[] key = DueQueue.key(entry);
         Row row = stores.records.read(entry, key);
-        stores.byEventTime.delete(entry);
+        stores.records.delete(entry);
         runFor(row, () -> callWithRecord(key, row));
     }
 
