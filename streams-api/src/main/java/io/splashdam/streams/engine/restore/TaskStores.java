@@ -20,6 +20,7 @@ import io.splashdam.streams.engine.stores.own.StoreEnvironment;
 import io.splashdam.streams.engine.stores.own.TaskBackends;
 import io.splashdam.streams.engine.task.DefaultSerdes;
 import io.splashdam.streams.engine.topology.CallStore;
+import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.Profile;
 import io.splashdam.streams.engine.topology.SubTopology;
 import io.splashdam.streams.processor.TaskId;
@@ -57,13 +58,20 @@ public final class TaskStores {
     private final LogClient logClient;
     private final StoreOpener opener;
     private final CappedChangelogs cappedChangelogs;
+    private final LatestWindows latestWindows;
 
-    public TaskStores(TaskPlan taskPlan, EngineConfig config, LogClient logClient, StoreOpener opener) {
+    public TaskStores(
+            ProcessorTopology topology,
+            TaskPlan taskPlan,
+            EngineConfig config,
+            LogClient logClient,
+            StoreOpener opener) {
         this.taskPlan = taskPlan;
         this.config = config;
         this.logClient = logClient;
         this.opener = opener;
         this.cappedChangelogs = new CappedChangelogs(config, logClient, opener.changelogSettings());
+        this.latestWindows = new LatestWindows(topology, taskPlan, logClient, config.applicationId());
     }
 
     /** Returns the heap size that each of the tasks with stores may use. */
@@ -206,6 +214,7 @@ public final class TaskStores {
                 RestoreProgress progress = new SuspendableRestore(
                         store, opener.onRestoreStart(task, store), shouldSuspend, check(spec, partition, nowMs));
                 ChangelogRestore.Outcome outcome = ChangelogRestore.run(opened, store, changelog, nowMs, progress);
+                cappedChangelogs.guard(opened.store(store), partition, nowMs);
                 opener.onRestored(task, store, outcome);
                 replayed += outcome.records();
             }
@@ -213,11 +222,12 @@ public final class TaskStores {
         return replayed;
     }
 
-    /** Returns an action that fails if a plan would restore a store without some of its windows. */
+    /** Returns an action that fails if a plan would restore a store without windows that it needs. */
     Consumer<RestorePlan> check(StoreSpec store, int partition, long nowMs) {
         return plan -> {
             if (plan instanceof RestorePlan.Full full) {
-                cappedChangelogs.expectComplete(store, partition, full.from(), nowMs);
+                cappedChangelogs.expectComplete(
+                        store, partition, full, () -> latestWindows.timeMs(store, partition), nowMs);
             }
         };
     }

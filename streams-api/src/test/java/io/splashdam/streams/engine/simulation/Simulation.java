@@ -119,6 +119,8 @@ final class Simulation {
     /** True if only the wait protects the input. It does not cover a snapshot that has begun before a task starts. */
     private boolean arrivesUnsorted;
 
+    private boolean changesInstances;
+
     /** @param seed negative for other serdes than Kafka's: chains of items if it is even, and otherwise kept texts */
     Simulation(long seed) {
         this(seed, 1_800_000_000_000L);
@@ -253,11 +255,19 @@ final class Simulation {
         }
     }
 
+    /** Lets instances come and go while there are faults, so that applications begin and end to bypass their repartition topics. */
+    Simulation withChangingInstances() {
+        changesInstances = !arrivesUnsorted && !(disruption instanceof Deliveries);
+        return this;
+    }
+
     /** Returns the number of results that have been compared. */
     int run() {
         Results expected = scenario.expected();
         try {
+            deployments.forEach(each -> each.setBypassPaths(changesInstances ? paths : null));
             runWithFaults();
+            deployments.forEach(each -> each.setBypassPaths(null));
             while (!unstarted.isEmpty()) {
                 step();
             }
@@ -295,6 +305,12 @@ final class Simulation {
                 append(left, 1 + random.nextInt(maxBurst));
             }
             step();
+            if (changesInstances && !hasTimers && disruption.isOver() && random.nextInt(30) == 0) {
+                // A pause of the input lets the applications catch up. It would also let the wall clock fire timers.
+                for (int quiet = 0; quiet < 3 * QUIET_STEPS; quiet++) {
+                    step();
+                }
+            }
             if (scenario.switchesToArrival() && steps == faultySteps / 3) {
                 deployments.getLast().switchToArrival();
             }
