@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 final class WriteBack {
     private static final byte[] NO_BYTES = {};
 
-    /** A part of a write is copied several times, and stays in the processor's cache meanwhile. */
+    /** Limits the copies that a write in parts makes. */
     private static final int PART_BYTES = 256 << 10;
 
     private final RawStore store;

@@ -20,7 +20,8 @@ public final class KeyOffsets {
     private static final int LONGS = SLOT_BYTES / Long.BYTES;
     private static final int MAX_SLOTS = (Integer.MAX_VALUE - 8) / LONGS;
 
-    /** So many keys are hashed before they are looked up. The processor then waits for their entries at the same time. */
+    /** So many keys are hashed before they are looked up. The processor then waits for their entries at the same time
+     * (docs/internals/performance-notes.md#timers). */
     private static final int RUN_RECORDS = 128;
 
     private final SipHash hash;
