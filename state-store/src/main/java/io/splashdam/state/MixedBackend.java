@@ -103,6 +103,11 @@ public final class MixedBackend implements StateBackend {
     }
 
     @Override
+    public long writtenUpTo(int store) {
+        return at(store, in -> in.backend().writtenUpTo(in.index()), ExternalStore::position);
+    }
+
+    @Override
     public long inSyncMs(int store) {
         return at(store, in -> in.backend().inSyncMs(in.index()), ExternalStore::inSyncMs);
     }
@@ -180,6 +185,13 @@ public final class MixedBackend implements StateBackend {
             } else {
                 externalPositions.add(
                         () -> ((Outside) places.get(store)).store().onRestored(nextOffset, inStepMs));
+            }
+        }
+
+        @Override
+        public void writeUpTo(int store, long nextOffset) {
+            if (places.get(store) instanceof Inside in) {
+                of(in).writeUpTo(in.index(), nextOffset);
             }
         }
 

@@ -53,6 +53,14 @@ public interface StateBackend extends AutoCloseable {
     long position(int store);
 
     /**
+     * Returns the changelog offset after the last record that a store may contain. It exceeds the {@link #position} if a
+     * crash has interrupted a write in parts.
+     */
+    default long writtenUpTo(int store) {
+        return position(store);
+    }
+
+    /**
      * Returns when the store was last known to contain all changelog records up to its position, or {@link #NO_TIME}.
      * In milliseconds since 1970.
      */

@@ -18,6 +18,12 @@ public interface StateWrite {
      */
     void position(int store, long nextOffset, long inStepMs);
 
+    /**
+     * Sets {@link StateBackend#writtenUpTo} before entries are applied without their position. A backend that does not
+     * survive a crash can ignore it.
+     */
+    default void writeUpTo(int store, long nextOffset) {}
+
     /** Applies all changes since the last call. */
     void apply();
 }

@@ -74,11 +74,15 @@ public final class ChangelogRestore {
             StateStores stores, String store, ChangelogReader changelog, long nowMs, RestoreProgress progress) {
         long inStepMs = stores.inSyncMs(store);
         long ageMs = inStepMs == StateBackend.NO_TIME || nowMs == StateBackend.NO_TIME ? 0 : nowMs - inStepMs;
+        long beginningOffset = changelog.beginningOffset();
+        long endOffset = changelog.endOffset();
+        // An interrupted write may have left entries after the position, which the changelog must still have.
+        long writtenUpTo = stores.writtenUpTo(store);
         RestorePlan plan = RestorePlan.of(
-                stores.position(store),
+                writtenUpTo > endOffset ? writtenUpTo : stores.position(store),
                 ageMs,
-                changelog.beginningOffset(),
-                changelog.endOffset(),
+                beginningOffset,
+                endOffset,
                 changelog.deleteRetentionMs());
         progress.onPlanned(plan);
         boolean isWholeLogChecked = plan instanceof RestorePlan.Full && changelog.deletesOldRecords();

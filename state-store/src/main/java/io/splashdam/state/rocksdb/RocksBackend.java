@@ -37,6 +37,7 @@ import org.rocksdb.WriteBatch;
  */
 public final class RocksBackend implements StateBackend {
     private static final String POSITION_PREFIX = "position/";
+    private static final String WRITTEN_PREFIX = "written/";
     private static final String FORMAT_PREFIX = "form/";
 
     /** A position consists of the changelog offset and the time at which the store was in sync with it. */
@@ -64,6 +65,10 @@ public final class RocksBackend implements StateBackend {
     private final byte[][] positionKeys;
     private final long[] positions;
     private final long[] inSyncMs;
+
+    /** The changelog offset up to which the last write in parts of each store went, or was to go. */
+    private final long[] writtenUpTo;
+
     private final EncodedWrite write;
     private boolean isClosed;
 
@@ -82,6 +87,7 @@ public final class RocksBackend implements StateBackend {
         this.positionKeys = new byte[specs.size()][];
         this.positions = new long[specs.size()];
         this.inSyncMs = new long[specs.size()];
+        this.writtenUpTo = new long[specs.size()];
         for (int i = 0; i < families.length; i++) {
             String name = specs.get(i).storedName();
             families[i] = opened.handle(name.getBytes(StandardCharsets.UTF_8));
@@ -93,7 +99,14 @@ public final class RocksBackend implements StateBackend {
             inSyncMs[i] = stored == null || stored.length < POSITION_BYTES
                     ? NO_TIME
                     : ByteBuffer.wrap(stored).getLong(Long.BYTES);
+            byte[] written = database.get(meta, writtenKey(i));
+            writtenUpTo[i] =
+                    written == null ? NO_POSITION : ByteBuffer.wrap(written).getLong();
         }
+    }
+
+    private byte[] writtenKey(int store) {
+        return (WRITTEN_PREFIX + specs.get(store).storedName()).getBytes(StandardCharsets.UTF_8);
     }
 
     /** Opens the database like {@link #open(Path, List, List, RocksMemory)}, for stores whose serdes are unknown. */
@@ -298,6 +311,11 @@ public final class RocksBackend implements StateBackend {
     }
 
     @Override
+    public long writtenUpTo(int store) {
+        return Math.max(positions[store], writtenUpTo[store]);
+    }
+
+    @Override
     public long inSyncMs(int store) {
         return inSyncMs[store];
     }
@@ -314,6 +332,8 @@ public final class RocksBackend implements StateBackend {
         try {
             database.delete(meta, options.write, positionKeys[store]);
             positions[store] = NO_POSITION;
+            database.delete(meta, options.write, writtenKey(store));
+            writtenUpTo[store] = NO_POSITION;
             flush();
             byte[] name = families[store].getName();
             synchronized (handles) {
@@ -419,6 +439,14 @@ public final class RocksBackend implements StateBackend {
                     .array();
             encoder.put(meta.getID(), key, 0, key.length, value, 0, value.length);
             moved.put(store, new long[] {nextOffset, inStep});
+        }
+
+        @Override
+        public void writeUpTo(int store, long nextOffset) {
+            byte[] key = writtenKey(store);
+            byte[] value = ByteBuffer.allocate(Long.BYTES).putLong(nextOffset).array();
+            encoder.put(meta.getID(), key, 0, key.length, value, 0, value.length);
+            writtenUpTo[store] = nextOffset;
         }
 
         @Override

@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -101,6 +102,11 @@ public final class StateStores implements AutoCloseable {
     /** Returns the changelog offset at which a restore continues, or {@link StateBackend#NO_POSITION}. */
     public long position(String store) {
         return backend.position(indexOf(store));
+    }
+
+    /** Returns the changelog offset {@linkplain StateBackend#writtenUpTo after the last record} that a store may contain. */
+    public long writtenUpTo(String store) {
+        return backend.writtenUpTo(indexOf(store));
     }
 
     /** Returns true if the entries of a store exceed their limit on the heap, so that a commit should follow soon. */
@@ -209,7 +215,11 @@ public final class StateStores implements AutoCloseable {
         StateWrite write = backend.write();
         Map<Boolean, List<RawStore>> byKind =
                 stores.stream().collect(Collectors.partitioningBy(this::mayPrecedePosition));
-        byKind.getOrDefault(true, List.of()).forEach(store -> store.writeBack().writeTo(write, true));
+        for (RawStore store : byKind.getOrDefault(true, List.of())) {
+            // RocksDB can flush between two parts. A restore must then notice a changelog that has lost their records.
+            write.writeUpTo(indexOf(store.name()), Objects.requireNonNull(positions.get(store.name())));
+            store.writeBack().writeTo(write, true);
+        }
         byKind.getOrDefault(false, List.of()).forEach(store -> store.writeBack().writeTo(write, false));
         for (int i = 0; i < stores.size(); i++) {
             Long moved = positions.get(stores.get(i).name());
@@ -235,6 +245,7 @@ public final class StateStores implements AutoCloseable {
      */
     private boolean mayPrecedePosition(RawStore store) {
         return store.spec().shape().kind() == StoreShape.Kind.KEY_VALUE
+                && positions.containsKey(store.name())
                 && position(store.name()) != StateBackend.NO_POSITION
                 && stores.stream().allMatch(each -> each.spec().hasOwnChangelog());
     }

@@ -1,6 +1,7 @@
 package io.splashdam.state.rocksdb;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import io.splashdam.state.StoreSpec;
 import io.splashdam.state.ValueLayout;
@@ -83,22 +84,42 @@ class RocksRestoreTest {
 
     @Test
     void entriesThatHaveBeenWrittenBeforeTheirPositionAreRestoredAgain() {
-        try (StateStores stores = open()) {
-            put(stores, "a", "1");
-            stores.commit(Map.of("s", log.end()), 1000);
-        }
-        log.add("a", "2");
-        log.add("b", "1");
-        log.add("a", "3");
-        // A crash has interrupted a write after its first part.
-        try (RocksBackend backend = RocksBackend.open(temp.resolve("0_0"), SPECS, RocksMemory.shared(32 << 20))) {
-            backend.write().put(0, bytes("a"), 0, 1, bytes("3"), 0, 1);
-            backend.write().apply();
-        }
+        interruptWriteAfterFirstPart();
 
         try (StateStores stores = open()) {
-            assertThat(restore(stores, 2000).plan()).isEqualTo(new RestorePlan.Tail(1, 4));
-            assertThat(content(stores)).isEqualTo(Map.of("a", "3", "b", "1"));
+            assertThat(content(stores)).containsOnlyKeys("a", "large");
+            assertThat(restore(stores, 2000).plan()).isEqualTo(new RestorePlan.Tail(0, 4));
+            assertThat(content(stores)).containsOnlyKeys("a", "large", "z").containsEntry("a", "2");
+        }
+    }
+
+    @Test
+    void entriesBeforeTheirPositionAreDroppedIfTheLogHasLostThem() {
+        interruptWriteAfterFirstPart();
+        log.cutAt(1);
+
+        try (StateStores stores = open()) {
+            assertThat(restore(stores, 2000).plan()).isInstanceOf(RestorePlan.Full.class);
+            assertThat(content(stores)).isEqualTo(Map.of("a", "1"));
+        }
+        try (StateStores stores = open()) {
+            assertThat(restore(stores, 3000).plan()).isEqualTo(new RestorePlan.Complete(1));
+        }
+    }
+
+    /** The uncommitted change of a second store ends the write, as a crash would. */
+    private void interruptWriteAfterFirstPart() {
+        List<StoreSpec> specs = List.of(SPECS.getFirst(), new StoreSpec("other", ValueLayout.PLAIN, true));
+        RocksBackend backend = RocksBackend.open(temp.resolve("0_0"), specs, RocksMemory.shared(32 << 20));
+        try (StateStores stores = new StateStores(specs, backend, 16 << 20)) {
+            restore(stores, 1000);
+            put(stores, "a", "1");
+            put(stores, "a", "2");
+            put(stores, "large", "-".repeat(300_000));
+            put(stores, "z", "1");
+            stores.commit(Map.of("s", log.end()), 1000);
+            stores.store("other").put(bytes("a"), bytes("1"));
+            assertThatIllegalStateException().isThrownBy(stores::write);
         }
     }
 

@@ -422,13 +422,13 @@ public final class StateUpdater implements AutoCloseable {
             reader = taskStores.standbyReader(stores.store(store).spec(), task.partition());
             of.readers().put(store, reader);
         }
-        if (stores.position(store) > reader.endOffset()) {
+        if (stores.writtenUpTo(store) > reader.endOffset()) {
             // The markers of the task's last commit here may still be on their way. If the changelog has really lost
             // records,
             // the store is rebuilt.
             TopicPartition changelog =
                     new TopicPartition(config.changelogTopic(stores.store(store).spec()), task.partition());
-            if (stores.position(store)
+            if (stores.writtenUpTo(store)
                     <= logClient.logEndOffsets(Set.of(changelog)).getOrDefault(changelog, 0L)) {
                 return;
             }
