@@ -171,8 +171,10 @@ class ExistingTablesIT {
 
     record Refund(int id, Instant paidAt, LocalDateTime local, BigInteger serial) {}
 
+    record LocalRefund(int id, LocalDateTime paidAt) {}
+
     @Test
-    void aTableThatAnEarlierVersionHasCreatedInMariaDbIsReadBackIntoItsClass() throws Exception {
+    void aSinkKeepsTheFormInWhichOthersReadAnOlderTableOfMariaDb() throws Exception {
         String url = Mysql.sharedMariaDb().newUrl("mariadb");
         try (Connection connection = DriverManager.getConnection(url)) {
             Tables.execute(
@@ -191,12 +193,10 @@ class ExistingTablesIT {
                                 .creatingTable(),
                         Refund.class));
 
-        Instant paidAt = Instant.parse("2027-01-02T10:00:00Z");
-        LocalDateTime local = LocalDateTime.parse("2027-01-02T11:00");
-        assertThat(read(Database.at(url), "refunds", Refund.class))
-                .containsExactlyInAnyOrder(
-                        new Refund(1, paidAt, local, BigInteger.TEN.pow(20)),
-                        new Refund(2, paidAt, local, BigInteger.TEN.pow(20)));
+        LocalDateTime paidAt = LocalDateTime.parse("2027-01-02T10:00");
+        assertThat(read(Database.at(url), "refunds", LocalRefund.class))
+                .extracting(LocalRefund::paidAt)
+                .containsExactly(paidAt, paidAt);
     }
 
     @Test

@@ -3,7 +3,6 @@ package io.splashdam.connect.internal.jdbc.sink;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.failure.EscapingLogger;
 import io.splashdam.connect.internal.jdbc.sql.DatabaseTable;
-import io.splashdam.connect.internal.jdbc.sql.Dialect;
 import io.splashdam.connect.internal.jdbc.sql.SqlFailure;
 import io.splashdam.pipeline.connector.RejectedRecords;
 import io.splashdam.pipeline.connector.RowSink;
@@ -36,9 +35,6 @@ public final class JdbcSinkWriter implements RowSink {
     /** What {@link TableClaims#hasLeftRows} returns. */
     private boolean hasLeftRows;
 
-    /** True until the first value, if a sink had created the table before this one was opened. */
-    private boolean mayHaveFormerColumns;
-
     private JdbcSinkWriter(JdbcSinkOptions sink, String id, SinkSession session) throws IOException, SQLException {
         this.sink = sink;
         this.id = id;
@@ -62,8 +58,6 @@ public final class JdbcSinkWriter implements RowSink {
         new Predecessors(sink, id, session).await(context.partitions());
         marker = rows.hasTable() ? catalog().marker() : TableCatalog.NO_MARKER;
         hasLeftRows = claims.hasLeftRows(marker);
-        mayHaveFormerColumns =
-                !marker.equals(TableCatalog.NO_MARKER) && rows.table().found().dialect() == Dialect.MYSQL;
         boolean startsOver = offsets.hasAny() && (checkForOtherTable() || checkForEmptiedTable());
         Map<String, String> newTopics = new HashMap<>();
         for (Map.Entry<String, String> topic : context.topicIds().entrySet()) {
@@ -235,19 +229,9 @@ public final class JdbcSinkWriter implements RowSink {
     public void write(List<SinkRecord> records, Map<TopicPartition, Long> nextOffsets)
             throws IOException, RejectedRecords {
         try {
-            migrateColumns(records);
             rows.write(records, nextOffsets);
         } catch (SQLException e) {
             throw SqlFailure.of(sink.database(), "writing into " + sink.table(), e);
-        }
-    }
-
-    private void migrateColumns(List<SinkRecord> records) throws SQLException {
-        for (int i = 0; mayHaveFormerColumns && i < records.size(); i++) {
-            if (records.get(i).value() != null) {
-                new FormerMysqlColumns(session, rows.table(), records.get(i).fieldTypes()).migrate();
-                mayHaveFormerColumns = false;
-            }
         }
     }
 

@@ -125,11 +125,7 @@ public final class SinkTable {
 
     /** Returns the columns that the settings or the fields of a class give to the sink. */
     List<DatabaseColumn> columnsOf(Set<String> classFields) {
-        return columnsFor(sink.columns().isEmpty() ? classFields : sink.columns());
-    }
-
-    /** Returns the columns to which some fields are written. */
-    List<DatabaseColumn> columnsFor(Collection<String> names) {
+        Collection<String> names = sink.columns().isEmpty() ? classFields : sink.columns();
         return columns(names.stream().map(fields::index).filter(index -> index >= 0));
     }
 

@@ -178,12 +178,6 @@ public record DatabaseTable(String name, String sql, Dialect dialect, List<Datab
                 : Set.of();
     }
 
-    /** Returns the columns of MySQL with a type that have neither a comment nor a default. */
-    public Set<String> bareColumns(Connection connection, String type) throws SQLException {
-        return columnsOfMysql(
-                connection, "Type = '" + type + "' AND Comment = '' AND `Default` IS NULL AND Extra = ''");
-    }
-
     /** Returns the columns of MySQL that treat some different texts as equal. Most binary collations ignore spaces at the end. */
     public Set<String> inexactTextColumns(Connection connection) throws SQLException {
         return columnsOfMysql(
