@@ -17,8 +17,6 @@ final class Column {
     /** Texts and integers are written without an object. */
     private enum Form {
         TEXT,
-        /** Has bytes, which are a text if they are valid UTF-8. */
-        TEXT_OR_BYTES,
         INT,
         LONG,
         JSON,
@@ -31,14 +29,11 @@ final class Column {
     private final RowJson row;
     private final TextBuffer json;
 
-    /**
-     * @param type that of the column, with the annotation by which it is read
-     * @param hasTexts the decision of {@link BinaryTexts}
-     */
-    Column(ColumnReader values, PrimitiveType type, boolean hasTexts, RowJson row) {
+    /** @param type that of the column, with the annotation by which it is read */
+    Column(ColumnReader values, PrimitiveType type, RowJson row) {
         this.values = values;
         this.type = type;
-        this.form = hasTexts && type.getLogicalTypeAnnotation() == null ? Form.TEXT_OR_BYTES : formOf(type);
+        this.form = formOf(type);
         this.row = row;
         this.json = row.json();
     }
@@ -75,7 +70,7 @@ final class Column {
         switch (form) {
             case INT -> json.writeNumber(values.getInteger());
             case LONG -> json.writeNumber(values.getLong());
-            case TEXT, TEXT_OR_BYTES -> writeText();
+            case TEXT -> writeText();
             case JSON -> writeJson();
             case OTHER -> write(scalar());
         }
@@ -84,7 +79,7 @@ final class Column {
 
     /** Does the same for the key of a map. */
     void writeName() {
-        if (form == Form.TEXT || form == Form.TEXT_OR_BYTES) {
+        if (form == Form.TEXT) {
             writeText();
         } else {
             json.writeString(scalar().toString());
@@ -93,14 +88,11 @@ final class Column {
     }
 
     private void writeText() {
-        int start = json.size();
         json.write('"');
         if (json.escapeFrom(copyBytes())) {
             json.write('"');
         } else {
-            // This rejects a text, and writes bytes as hexadecimal digits.
-            json.truncate(start);
-            write(scalar());
+            reject();
         }
     }
 

@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import io.splashdam.connect.format.ParquetRows;
 import io.splashdam.connect.format.RecordFormat.BadFormat;
 import io.splashdam.connect.internal.format.RowInput;
-import io.splashdam.pipeline.internal.row.TopicReaders;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -42,7 +41,7 @@ public final class ParquetInput implements RowInput {
 
     private final FileChannel file;
     private final MessageType schema;
-    private final BinaryTexts texts;
+    private final boolean readsBinaryAsString;
     private final @Nullable String createdBy;
     private final RowJson json;
     private final Iterator<BlockMetaData> groups;
@@ -53,21 +52,19 @@ public final class ParquetInput implements RowInput {
     /** Provides the service. */
     public static final class Factory implements RowInput.Factory {
         @Override
-        public RowInput open(FileChannel file, long skippedRows, ParquetRows format, TopicReaders readers)
-                throws IOException {
+        public RowInput open(FileChannel file, long skippedRows, ParquetRows format) throws IOException {
             try {
-                return new ParquetInput(file, footer(file), skippedRows, format, readers);
+                return new ParquetInput(file, footer(file), skippedRows, format);
             } catch (RuntimeException e) {
                 throw failure(e);
             }
         }
     }
 
-    private ParquetInput(
-            FileChannel file, ParquetMetadata footer, long skippedRows, ParquetRows format, TopicReaders readers) {
+    private ParquetInput(FileChannel file, ParquetMetadata footer, long skippedRows, ParquetRows format) {
         this.file = file;
         this.schema = footer.getFileMetaData().getSchema();
-        this.texts = new BinaryTexts(schema, format, readers);
+        this.readsBinaryAsString = format.readsBinaryAsString();
         this.createdBy = footer.getFileMetaData().getCreatedBy();
         this.json = new RowJson(schema, format.key());
         this.groups = footer.getBlocks().iterator();
@@ -136,10 +133,10 @@ public final class ParquetInput implements RowInput {
         PrimitiveType type = column.getPrimitiveType();
         boolean isBare =
                 type.getPrimitiveTypeName() == PrimitiveTypeName.BINARY && type.getLogicalTypeAnnotation() == null;
-        if (isBare && texts.format().readsBinaryAsString()) {
+        if (isBare && readsBinaryAsString) {
             type = type.withLogicalTypeAnnotation(LogicalTypeAnnotation.stringType());
         }
-        return new Column(store.getColumnReader(column), type, isBare && texts.includes(place.field()), json);
+        return new Column(store.getColumnReader(column), type, json);
     }
 
     /** Parquet reports damage with many unchecked exceptions. A failure of the disk says nothing about the file. */

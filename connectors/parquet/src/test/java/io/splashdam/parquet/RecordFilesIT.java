@@ -223,16 +223,13 @@ class RecordFilesIT {
         return output;
     }
 
-    record Shop(String cityName, byte[] logo, String digest, List<Owner> owners, Map<String, Integer> stock) {}
-
-    record Owner(String name) {}
+    record Shop(String digest) {}
 
     @Test
-    void theClassOfAReaderSaysWhichBytesAreTexts() throws Exception {
+    void bytesThatHappenToBeUtf8KeepTheirDigits() throws Exception {
         Path file = temp.resolve("shops.parquet");
-        DuckDb.execute(
-                "COPY (SELECT encode('s1') AS id, encode('Tromsø') AS city_name, encode('Oslo') AS logo, '\\xFF'::BLOB AS digest,"
-                        + " [{name: encode('Åse')}] AS owners, MAP {encode('tea'): 3} AS stock) TO '" + file + "'");
+        DuckDb.execute("COPY (SELECT id, id AS digest FROM (VALUES (unhex('007f')), (unhex('0080'))) t(id)) TO '" + file
+                + "'");
         List<String> read = new CopyOnWriteArrayList<>();
 
         try (Splashdam splashdam = Splashdam.inMemory()) {
@@ -243,13 +240,11 @@ class RecordFilesIT {
                             .application(
                                     "read",
                                     builder -> builder.stream("in", Consumed.of(Shop.class))
-                                            .foreach((id, shop) -> read.add(id + " " + shop.cityName() + " "
-                                                    + Arrays.toString(shop.logo()) + " " + shop.digest() + " "
-                                                    + shop.owners() + " " + shop.stock()))),
+                                            .foreach((id, shop) -> read.add(id + " " + shop.digest()))),
                     splashdam);
         }
 
-        assertThat(read).containsExactly("s1 Tromsø [79, 115, 108, 111] \\xff [Owner[name=Åse]] {tea=3}");
+        assertThat(read).containsExactlyInAnyOrder("\\x007f \\x007f", "\\x0080 \\x0080");
     }
 
     @Test

@@ -28,10 +28,7 @@ public record ParquetRows(@Nullable String key, boolean readsBinaryAsString) imp
         return new ParquetRows(column, readsBinaryAsString);
     }
 
-    /**
-     * Returns a copy that reads all binary columns without an annotation as UTF-8. Impala and old versions of Hive write texts so.
-     * Otherwise such a column is a text only if a class that reads the topic in the same pipeline declares it as a {@code String}.
-     */
+    /** Returns a copy that reads binary columns without an annotation as UTF-8. Impala and old versions of Hive write texts so. */
     public ParquetRows withBinaryAsString() {
         return new ParquetRows(key, true);
     }

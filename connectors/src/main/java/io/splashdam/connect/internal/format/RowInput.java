@@ -2,7 +2,6 @@ package io.splashdam.connect.internal.format;
 
 import io.splashdam.connect.format.ParquetRows;
 import io.splashdam.connect.format.RecordFormat.BadFormat;
-import io.splashdam.pipeline.internal.row.TopicReaders;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.util.Arrays;
@@ -41,7 +40,7 @@ public interface RowInput {
          * @param skippedRows the number of rows before the first one that is returned
          * @throws Damaged if the file is not a complete Parquet file
          */
-        RowInput open(FileChannel file, long skippedRows, ParquetRows format, TopicReaders readers) throws IOException;
+        RowInput open(FileChannel file, long skippedRows, ParquetRows format) throws IOException;
     }
 
     /** Thrown if the content of a file cannot be read. The message is the reason, in one line. */

@@ -89,7 +89,7 @@ record RowClass(Class<?> type, List<String> names, Map<String, Field> typed) {
         return classes;
     }
 
-    static List<PropertyWriter> propertiesOf(JavaType type, ObjectMapper mapper) {
+    private static List<PropertyWriter> propertiesOf(JavaType type, ObjectMapper mapper) {
         List<PropertyWriter> properties = new ArrayList<>();
         if (serializer(mapper, type) instanceof ValueSerializer<?> serializer) {
             serializer.properties().forEachRemaining(properties::add);

@@ -26,11 +26,6 @@ public final class TextBuffer extends OutputStream {
         size = 0;
     }
 
-    /** Removes the bytes from an index on. */
-    public void truncate(int index) {
-        size = index;
-    }
-
     public byte[] toBytes() {
         return Arrays.copyOf(bytes, size);
     }

@@ -15,8 +15,6 @@ import io.splashdam.pipeline.connector.SourceOutput;
 import io.splashdam.pipeline.connector.SourceRecord;
 import io.splashdam.pipeline.internal.lines.LineRun;
 import io.splashdam.pipeline.internal.lines.RunOutput;
-import io.splashdam.pipeline.internal.row.ReadTopic;
-import io.splashdam.pipeline.internal.row.TopicReaders;
 import io.splashdam.streams.engine.source.LineHeader;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -40,7 +38,6 @@ public final class ParquetFile implements AutoCloseable {
     private final PathFields fields;
     private final JsonLines keys;
     private final int maxRecordBytes;
-    private final TopicReaders readers;
     private @Nullable RowInput input;
     private Marks marks = Marks.NONE;
     private LineHeader.@Nullable MarkedLines markedRows;
@@ -53,12 +50,11 @@ public final class ParquetFile implements AutoCloseable {
     private boolean hasPassedRow;
 
     /** Opens a file, to continue at a row that is counted from 1. */
-    ParquetFile(Location location, PathFields fields, DataFileOptions files, long row) throws IOException {
+    ParquetFile(Location location, PathFields fields, int maxRecordBytes, long row) throws IOException {
         this.location = location;
         this.fields = fields;
         this.keys = new JsonLines(fields.format().key());
-        this.maxRecordBytes = files.maxRecordBytes();
-        this.readers = ReadTopic.readersOf(files.context().history());
+        this.maxRecordBytes = maxRecordBytes;
         this.row = row;
         this.channel = TextFile.access(location, location::openOnDisk);
     }
@@ -98,7 +94,7 @@ public final class ParquetFile implements AutoCloseable {
      */
     long read(SourceOutput output, String sourcePartition, long maxBytes) throws IOException {
         if (input == null) {
-            input = factory().open(channel, row - 1, (ParquetRows) fields.format(), readers);
+            input = factory().open(channel, row - 1, (ParquetRows) fields.format());
         }
         long bytes = 0;
         while (bytes < maxBytes && !isAtEnd) {
