@@ -9,6 +9,7 @@ import io.splashdam.pipeline.connector.RowSink;
 import io.splashdam.pipeline.connector.RowSink.RowFields;
 import io.splashdam.pipeline.connector.SinkConnector;
 import io.splashdam.pipeline.connector.SinkRecord;
+import io.splashdam.pipeline.internal.remedy.PipelineRemedies;
 import io.splashdam.streams.engine.remedy.Remedy;
 import java.io.IOException;
 import java.sql.SQLException;
@@ -62,6 +63,7 @@ public final class JdbcSinkWriter implements RowSink {
         Map<String, String> newTopics = new HashMap<>();
         for (Map.Entry<String, String> topic : context.topicIds().entrySet()) {
             if (!startsOver && offsets.hasAnyOfEarlierTopic(topic.getKey(), topic.getValue())) {
+                expectNotRestored(topic.getKey(), context.committed());
                 reportNewTopic(topic.getKey());
                 newTopics.put(topic.getKey(), topic.getValue());
             }
@@ -100,13 +102,19 @@ public final class JdbcSinkWriter implements RowSink {
      * deletes the rows that it has handled.
      */
     private boolean checkForEmptiedTable() throws SQLException {
-        boolean isOwn = (sink.ownsTable() || claims.creators(marker).contains(id))
-                && claims.writers(marker).stream().allMatch(id::equals);
-        if (!hasLeftRows || !isOwn || !rows.table().isIdempotent() || catalog().hasRows()) {
+        if (!hasLeftRows
+                || !isOwnTable()
+                || !rows.table().isIdempotent()
+                || catalog().hasRows()) {
             return false;
         }
         log.warn("Table {} has been emptied; {} writes its topics from their beginning", sink.table(), id);
         return true;
+    }
+
+    private boolean isOwnTable() throws SQLException {
+        return (sink.ownsTable() || claims.creators(marker).contains(id))
+                && claims.writers(marker).stream().allMatch(id::equals);
     }
 
     private TableCatalog catalog() throws SQLException {
@@ -156,6 +164,25 @@ public final class JdbcSinkWriter implements RowSink {
                 id,
                 earlier,
                 sink.table());
+    }
+
+    /**
+     * Fails if the sink's own table has the offsets of another topic, although the group shows that the sink has written the present
+     * one. The table or the log then is a backup from before a recalculation, and upserts would mix the two results.
+     */
+    private void expectNotRestored(String topic, Map<TopicPartition, Long> committed) throws IOException, SQLException {
+        boolean hasWrittenTopic = committed.entrySet().stream()
+                .anyMatch(offset -> offset.getKey().topic().equals(topic) && offset.getValue() > 0);
+        if (hasWrittenTopic
+                && rows.table().isIdempotent()
+                && isOwnTable()
+                && catalog().hasRows()) {
+            throw new IOException("table " + sink.table() + " has the rows of another calculation of topic " + topic
+                    + ", as after the restore of a backup, and they would remain beside the present results. To write"
+                    + " the table again, empty it, or use " + PipelineRemedies.RECALCULATE_ALL
+                    + ". To keep its rows, run "
+                    + claims.statementToForget(id) + " AND topic = '" + topic + "'");
+        }
     }
 
     /** Reports a topic that has another id than its offsets, and fails if the sink appends to a table that has rows. */
