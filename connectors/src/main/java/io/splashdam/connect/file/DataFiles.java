@@ -235,7 +235,10 @@ public final class DataFiles implements RereadableSourceConnector {
         return movingTo(Schemes.path(done));
     }
 
-    /** Returns a copy with a charset for files without a byte order mark. With null, UTF-8 is assumed and text is not validated. */
+    /**
+     * Returns a copy with a charset for files without a byte order mark. With null, UTF-8 is assumed and text is not validated. With a
+     * charset of single bytes, the records that are not ASCII are rejected if the whole file is valid UTF-8.
+     */
     public DataFiles withCharset(@Nullable Charset encoding) {
         return with(copy -> copy.charset = encoding);
     }

@@ -151,6 +151,33 @@ class FileEncodingTest {
     }
 
     @Test
+    void textThatIsValidUtf8IsAmbiguousInACharsetOfSingleBytes() throws IOException {
+        Charset windows = Charset.forName("windows-1252");
+        String text = "id,name\n1,Ann\n2,Möbel\n";
+
+        CollectingOutput unmarked = read(text.getBytes(StandardCharsets.UTF_8), CSV, windows);
+        assertThat(unmarked.values).containsExactly(ANN);
+        assertThat(unmarked.rejected)
+                .singleElement()
+                .asString()
+                .contains("data line 3", "valid UTF-8", "windows-1252", "byte order mark");
+        assertThat(read(("\uFEFF" + text).getBytes(StandardCharsets.UTF_8), CSV, windows).values)
+                .containsExactly(ANN, "{\"id\":\"2\",\"name\":\"Möbel\"}");
+        assertThat(read("id,Größe\n1,2\n".getBytes(StandardCharsets.UTF_8), CSV, windows).rejected)
+                .last()
+                .asString()
+                .contains("the header", "valid UTF-8");
+    }
+
+    @Test
+    void aLineThatIsValidUtf8ByChanceIsReadInTheCharsetOfItsFile() throws IOException {
+        Charset windows = Charset.forName("windows-1252");
+
+        assertThat(read("CAFÉ’S\nMöbel\nCAFÉ’S\n".getBytes(windows), new TextLines(false), windows).values)
+                .containsExactly("CAFÉ’S", "Möbel", "CAFÉ’S");
+    }
+
+    @Test
     void aCharsetThatCannotBeReadIsRefused() {
         assertThatThrownBy(() -> TextEncoding.charset("utf-9")).hasMessageStartingWith("charset=utf-9 is unknown");
         for (String name : List.of("IBM037", "ISO-2022-JP")) {

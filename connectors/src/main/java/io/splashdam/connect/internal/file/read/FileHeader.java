@@ -91,6 +91,9 @@ record FileHeader(TextFile file, RecordSettings settings, TextEncoding text) {
     }
 
     private List<String> columns(RecordFormat dialect, byte[] header, int headerLine) throws IOException {
+        if (new UnmarkedUtf8(file).ambiguityOf(text, header) instanceof String reason) {
+            throw badHeader(headerLine, reason);
+        }
         try {
             return dialect.columns(text.toUtf8(header));
         } catch (BadFormat e) {

@@ -32,6 +32,7 @@ final class RecordScanner {
     private final RecordSettings settings;
     private final FileBuffer buffer;
     private final LineRecords records;
+    private final UnmarkedUtf8 utf8;
 
     private RecordFormat format;
     private List<String> columns = List.of();
@@ -63,6 +64,7 @@ final class RecordScanner {
         this.settings = settings;
         this.buffer = buffer;
         this.records = records;
+        this.utf8 = new UnmarkedUtf8(file);
         this.format = settings.format();
         this.position = position;
         this.line = line;
@@ -218,7 +220,7 @@ final class RecordScanner {
         return at;
     }
 
-    private void hand(TextEncoding text, int end, SourceOutput output, String sourcePartition) {
+    private void hand(TextEncoding text, int end, SourceOutput output, String sourcePartition) throws IOException {
         byte[] bytes = buffer.bytes();
         int at = buffer.at();
         if (tooLong instanceof LongRecord last) {
@@ -230,6 +232,11 @@ final class RecordScanner {
             return;
         } else {
             byte[] record = Arrays.copyOfRange(bytes, at, text.contentEnd(bytes, at, end));
+            if (utf8.ambiguityOf(text, record) instanceof String reason) {
+                output.reject(sourcePartition, place(), record, reason);
+                take(end, linesUntil(text, end));
+                return;
+            }
             try {
                 Parsed parsed = format.parse(text.toUtf8(record), columns);
                 if (parsed != null) {
