@@ -231,7 +231,7 @@ public final class PipelineRun implements AutoCloseable {
             stop();
             throw e;
         } catch (RuntimeException e) {
-            throw closeAfter(e);
+            throw checks.withChangedCode(closeAfter(e));
         }
     }
 
@@ -357,7 +357,11 @@ public final class PipelineRun implements AutoCloseable {
         if (!wasStopped) {
             return Failures.convert(failure);
         }
-        instance.expectCleanStop();
+        try {
+            instance.expectCleanStop();
+        } catch (PipelineException ofPart) {
+            return ofPart;
+        }
         return failure instanceof PipelineException ? failure : instance.stopped(failure);
     }
 

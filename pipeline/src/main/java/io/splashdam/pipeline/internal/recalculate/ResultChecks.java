@@ -14,6 +14,7 @@ import io.splashdam.pipeline.internal.provenance.Cause;
 import io.splashdam.pipeline.internal.runtime.Failures;
 import io.splashdam.pipeline.internal.runtime.PipelineInstance;
 import io.splashdam.pipeline.internal.runtime.StartChecks;
+import io.splashdam.streams.engine.plan.StartFailure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -52,6 +53,9 @@ public final class ResultChecks {
 
     /** The obstacles of a recalculation that was wanted at the end of the run. */
     private List<Obstacle> obstaclesAtEnd = List.of();
+
+    /** The {@link Review#noteOnChangedCode} of this start. */
+    private String noteOnChangedCode = "";
 
     public ResultChecks(PipelineDefinition definition) {
         this.keys = definition.settings().recalculation();
@@ -142,12 +146,14 @@ public final class ResultChecks {
      */
     public void beforeStart(PipelineInstance instance, boolean isService, boolean isSecondRun)
             throws InterruptedException {
+        noteOnChangedCode = "";
         try (Reviewer reviewer = new Reviewer(instance, fingerprints)) {
             RenamedPipeline.expectNone(new RenamedPipeline(reviewer.review(), reviewer.pipeline()).refusalOfStart());
             adopt(reviewer);
             boolean recalculates = !isService && (keys.isOnChange() || isSecondRun || reviewer.hasWorkForEachRun());
             boolean hasWarned = recalculates && !recalculateOnChange(reviewer, causes(isSecondRun));
             Review review = reviewer.review();
+            noteOnChangedCode = review.noteOnChangedCode();
             if (review.isBlocked()) {
                 throw Refusals.blocked(review, isService);
             }
@@ -173,7 +179,8 @@ public final class ResultChecks {
     private static List<String> warnings(Review review, boolean isService) {
         return review.newChanges().stream()
                 .filter(each -> each.kind() != Difference.Kind.CHANGED)
-                .map(each -> each + ". " + Refusals.answers(List.of(), List.of(), isService))
+                .map(each ->
+                        each + ". " + Refusals.answers(List.of(), List.of(), isService) + review.noteOnChangedCode())
                 .toList();
     }
 
@@ -264,11 +271,27 @@ public final class ResultChecks {
     public void expectNoLosses(PipelineSummary summary) {
         // Repeated records can be late too, and a recalculation would count them twice.
         if (!findings.repeats().isEmpty()) {
-            throw Refusals.repeated(findings.repeats());
+            throw withChangedCode(Refusals.repeated(findings.repeats()));
         }
         if (!summary.losses().isEmpty()) {
-            throw Refusals.incomplete(summary.losses(), obstaclesAtEnd);
+            throw withChangedCode(Refusals.incomplete(summary.losses(), obstaclesAtEnd));
         }
+    }
+
+    /**
+     * Returns a failure whose advice to recalculate also says that the code has changed. Connectors and applications word such advice
+     * without a review. The failure of an application's start is about the change itself, and stays as it is.
+     */
+    public RuntimeException withChangedCode(RuntimeException failure) {
+        String message = String.valueOf(failure.getMessage());
+        if (failure instanceof PipelineException advice
+                && !noteOnChangedCode.isEmpty()
+                && message.contains("recalculate")
+                && !(advice.getCause() instanceof StartFailure)) {
+            return new PipelineException(
+                    advice.reason(), message.replaceFirst("\\.$", "") + noteOnChangedCode, advice.getCause());
+        }
+        return failure;
     }
 
     private interface Action<T> {

@@ -215,12 +215,24 @@ record Review(
     Map<String, Difference> updatedLookups() {
         return graph.parts().stream()
                 .filter(part -> input(part).isPresent() && !isMirror(part) && hasProgress(part))
-                .filter(part -> inputKinds.rows().contains(topicOf(part)))
+                .filter(part -> inputKinds.rows().contains(topicOf(part)) && inputKinds.isLookedUp(topicOf(part)))
                 .collect(Collectors.toMap(Part::id, part -> {
                     String text = "its new and changed rows apply from now on; to apply them to all events, use "
-                            + PipelineRemedies.reread(part.id());
+                            + PipelineRemedies.reread(part.id()) + noteOnChangedCode();
                     return difference(part, new Reason(Cause.CHANGED, text));
                 }));
+    }
+
+    /** Returns what follows the advice to recalculate for another reason. It is empty unless some results come from earlier code. */
+    String noteOnChangedCode() {
+        String changed = graph.applications().stream()
+                .filter(part -> entry(part).has(Cause.CHANGED) || entry(part).has(Cause.ACCEPTED))
+                .map(Part::toString)
+                .collect(Collectors.joining(" and "));
+        return changed.isEmpty()
+                ? ""
+                : ". The code or settings of " + changed
+                        + " have changed too, and a recalculation would apply the present version to all earlier input";
     }
 
     boolean isMirror(Part part) {

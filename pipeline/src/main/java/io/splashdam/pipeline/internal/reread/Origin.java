@@ -25,7 +25,10 @@ public record Origin(ConnectorDefinition source, SourceTopic use, TopicHistory h
 
     /** Passes the records that follow some offsets to a receiver. Input that cannot be parsed is left out. */
     void read(Map<String, String> offsets, Consumer<SourceRecord> receiver) throws IOException {
-        var output = new DryReading(receiver);
+        read(offsets, new DryReading(receiver));
+    }
+
+    void read(Map<String, String> offsets, DryReading output) throws IOException {
         try (Source open = Objects.requireNonNull(source.source()).open(context(offsets))) {
             boolean hasBacklog = true;
             while (hasBacklog) {

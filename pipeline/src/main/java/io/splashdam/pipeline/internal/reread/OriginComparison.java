@@ -1,6 +1,7 @@
 package io.splashdam.pipeline.internal.reread;
 
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.broker.failure.Printable;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.connector.InputReview;
 import io.splashdam.pipeline.connector.RereadableSourceConnector;
@@ -56,6 +57,10 @@ public final class OriginComparison {
 
     private @Nullable SourceRecord firstPresent;
 
+    /** The place and the reason of the first record of the origin that cannot be parsed. */
+    private String firstUnreadable = "";
+
+    private long unreadable;
     private long replaced;
     private long gone;
     private long others;
@@ -71,7 +76,7 @@ public final class OriginComparison {
     /** @throws IOException if the origin cannot be read */
     public static OriginComparison of(Origin origin, InputReview review, InputTopic topic) throws IOException {
         var comparison = new OriginComparison(origin, review, topic);
-        origin.read(review.offsets(), comparison::onPresent);
+        origin.read(review.offsets(), new DryReading(comparison::onPresent, comparison::onUnreadable));
         topic.readHistory(comparison::onStored);
         return comparison;
     }
@@ -91,6 +96,12 @@ public final class OriginComparison {
         noteFile(record, true);
         if (review.kind() == InputReview.Kind.KEYED_FEED) {
             presentKeys.add(keyOf(record));
+        }
+    }
+
+    private void onUnreadable(String place, String reason) {
+        if (unreadable++ == 0) {
+            firstUnreadable = Printable.line(place + ": " + reason);
         }
     }
 
@@ -218,10 +229,14 @@ public final class OriginComparison {
         long before = isTable ? rows.size() : replaced;
         long fewer = before - present.size();
         boolean hasShrunk = fewer > 0 && (present.size() == 0 || isMany(fewer, before));
-        return hasShrunk
-                ? Optional.of("it has " + count(present.size(), "record") + " instead of " + before + ", so " + fewer
-                        + " would be lost")
-                : Optional.empty();
+        if (!hasShrunk) {
+            return Optional.empty();
+        }
+        String cause = unreadable == 0
+                ? "it has " + count(present.size(), "record") + " instead of " + before
+                : "it cannot read " + count(unreadable, "record") + " (" + firstUnreadable + "), and has "
+                        + present.size() + " instead of " + before;
+        return Optional.of(cause + ", so " + fewer + " would be lost");
     }
 
     /**

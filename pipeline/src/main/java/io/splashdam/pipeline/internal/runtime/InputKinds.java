@@ -227,6 +227,11 @@ public final class InputKinds {
         return canMoveInTime(topic) && !paths.isTableBesideStream(topic) && paths.passesWindows(topic);
     }
 
+    /** Returns true if records are joined with the rows that a topic has at their time. A join of two tables follows each change. */
+    public boolean isLookedUp(String topic) {
+        return paths.isLookedUp(topic) || fillsGlobalTable(topic);
+    }
+
     /** Returns true if a new row of a table can change only the results of the events that found no row. */
     public boolean isOnlyLookedUpByKey(String table) {
         return paths.isOnlyLookedUpByKey(table);
