@@ -35,13 +35,14 @@ final class Rig implements AutoCloseable {
     private final List<KafkaStreams> started = new ArrayList<>();
     private String bootstrap;
     private boolean holdsInputs = true;
+    private boolean hasDefaultExchange;
 
     /** The ways in which an application uses the broker. */
     enum Mode {
         EMBEDDED,
         /** Through Kafka's clients, as the only instance. */
         STANDALONE,
-        /** Through Kafka's clients, as a member of a group. */
+        /** Through Kafka's clients, as a member of a group. Its records pass the repartition topics, also while it is alone. */
         MEMBER
     }
 
@@ -59,6 +60,12 @@ final class Rig implements AutoCloseable {
         this.lines = new Lines(client);
         this.temp = temp;
         Stream.of("in", "out").forEach(topic -> client.createTopicIfAbsent(topic, 1, Map.of()));
+    }
+
+    /** Leaves the exchange of members to the planner. A single member then bypasses its repartition topics if it can. */
+    Rig withDefaultExchange() {
+        hasDefaultExchange = true;
+        return this;
     }
 
     /** Sets {@code late.records.wait.ms=0}, for tests that need late records, or whose faults the holds of inputs would hide. */
@@ -113,6 +120,8 @@ final class Rig implements AutoCloseable {
     KafkaStreams start(Mode mode, Topology topology, Properties settings) {
         if (mode == Mode.STANDALONE) {
             settings.putIfAbsent("exchange", "local");
+        } else if (mode == Mode.MEMBER && !hasDefaultExchange) {
+            settings.putIfAbsent("exchange", "packed");
         }
         LogClient log = mode == Mode.EMBEDDED
                 ? Embedded.on(splashdam).unwrap(LogClient.class)
