@@ -104,6 +104,7 @@ class ChangedExchangeIT {
     @ParameterizedTest
     @ValueSource(strings = {"local", "topic"})
     void withoutTheSettingAnApplicationKeepsItsExchange(String exchange) {
+        rig.withDefaultExchange();
         rig.start(Mode.EMBEDDED, ChangedExchangeIT::closedCounts, "exchange", exchange)
                 .close();
         assertThat(rig.start(Mode.MEMBER, ChangedExchangeIT::closedCounts)

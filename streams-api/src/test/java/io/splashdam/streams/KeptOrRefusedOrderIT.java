@@ -201,6 +201,7 @@ class KeptOrRefusedOrderIT {
 
     @Test
     void standbyReportsTheEndOfTheInputOnlyWhenTheWindowsAreClosed(@TempDir Path other) throws Exception {
+        rig.withDefaultExchange();
         Consumer<StreamsBuilder> topology = builder -> builder.<String, String>stream("in")
                 .leftJoin(byForeignKey(builder), (value, row) -> value)
                 .groupByKey()

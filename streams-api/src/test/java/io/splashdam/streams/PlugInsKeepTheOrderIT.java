@@ -240,6 +240,7 @@ class PlugInsKeepTheOrderIT {
 
     @Test
     void applicationKeepsTheTopicsOfKafkaStreams() throws Exception {
+        rig.withDefaultExchange();
         run(PlugInsKeepTheOrderIT::regroup, "exchange", "topic");
         write(RECORDS, 2 * RECORDS);
         run(PlugInsKeepTheOrderIT::regroup, tracing);
