@@ -50,6 +50,8 @@ import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
 /** Repairs a record that has failed behind a repartitioning and a join, without the console of a broker. */
@@ -339,10 +341,11 @@ class PipelineLettersIT {
         assertThat(pipeline.app().store("counts").get("a")).isEqualTo(3L);
     }
 
-    @Test
-    void theConsoleOfAServiceReplaysOnACluster() throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void theConsoleOfAServiceReplaysOnACluster(boolean isPacked) throws Exception {
         try (Splashdam broker = Splashdam.inMemory()) {
-            repairService(broker.listen(0), false);
+            repairService(broker.listen(0), isPacked, false);
 
             // The broker's console knows that the letter has been handled.
             ErrorsIT.select(new Api(broker.console(0)), 0);
@@ -356,7 +359,7 @@ class PipelineLettersIT {
                 Files.createDirectory(temp.resolve("kafka")),
                 "offsets.topic.num.partitions=1",
                 "transaction.state.log.num.partitions=1")) {
-            repairService(kafka.bootstrap(), true);
+            repairService(kafka.bootstrap(), true, true);
         }
     }
 
@@ -388,9 +391,11 @@ class PipelineLettersIT {
         }
     }
 
-    private void repairService(String bootstrap, boolean usesBrowser) throws Exception {
+    /** @param isPacked false if the service bypasses its repartition topic */
+    private void repairService(String bootstrap, boolean isPacked, boolean usesBrowser) throws Exception {
         String console = "127.0.0.1:" + FreePorts.next();
-        try (Pipeline pipeline = program().set("console", console).build(LogConnection.to(bootstrap, Map.of()));
+        PipelineBuilder program = isPacked ? program().set("exchange", "packed") : program();
+        try (Pipeline pipeline = program.set("console", console).build(LogConnection.to(bootstrap, Map.of()));
                 var producer = new KafkaProducer<>(
                         Map.<String, Object>of("bootstrap.servers", bootstrap),
                         new StringSerializer(),
@@ -407,7 +412,9 @@ class PipelineLettersIT {
             PausedPart pause = await().atMost(WAIT)
                     .until(pipeline::paused, all -> !all.isEmpty())
                     .getFirst();
-            assertThat(pause.toString()).contains("with key 'a', from topic orders, partition 1, offset 1");
+            assertThat(pause.toString())
+                    .contains((isPacked ? "with key 'a', from topic" : "record=topic")
+                            + " orders, partition 1, offset 1");
             pipeline.skip(pause);
 
             var api = new Api(URI.create("http://" + console));
