@@ -75,7 +75,7 @@ class PerfCommandLineTest {
                 "nexmark --embedded a --libraries kafka-streams",
                 "nexmark --embedded a --libraries flink",
                 "nexmark --embedded a --app state.dir=b",
-                "nexmark --bootstrap b:1 --libraries flink",
+                "nexmark --bootstrap b:1 --libraries spark",
             })
     void wrongUsageIsExitCodeTwo(String commandLine) {
         assertThat(run(commandLine.isEmpty() ? new String[0] : commandLine.split(" ")))

@@ -3,7 +3,7 @@ package io.splashdam.parquet;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.time.format.DateTimeFormatter.ISO_LOCAL_TIME;
 
-import io.splashdam.streams.engine.values.InstantText;
+import io.splashdam.connect.internal.format.TimeTexts;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
@@ -64,16 +64,14 @@ final class Scalars {
     private static Object ofInteger(long number, LogicalTypeAnnotation logical) {
         return switch (logical) {
             case DecimalLogicalTypeAnnotation decimal -> BigDecimal.valueOf(number, decimal.getScale());
-            case DateLogicalTypeAnnotation _ -> InstantText.format(LocalDate.ofEpochDay(number));
+            case DateLogicalTypeAnnotation _ -> TimeTexts.of(LocalDate.ofEpochDay(number));
             case TimeLogicalTypeAnnotation time -> {
                 long nanos = Duration.of(number, unit(time.getUnit())).toNanos();
                 yield ISO_LOCAL_TIME.format(LocalTime.ofNanoOfDay(nanos));
             }
             case TimestampLogicalTypeAnnotation timestamp -> {
                 Instant instant = Instant.EPOCH.plus(number, unit(timestamp.getUnit()));
-                yield timestamp.isAdjustedToUTC()
-                        ? InstantText.format(instant)
-                        : InstantText.formatWithoutZone(instant);
+                yield timestamp.isAdjustedToUTC() ? TimeTexts.of(instant) : TimeTexts.withoutZone(instant);
             }
             case null, default -> number;
         };
@@ -91,7 +89,7 @@ final class Scalars {
     private static String ofInt96(ByteBuffer bytes) {
         long nanos = bytes.getLong();
         LocalDate day = LocalDate.EPOCH.with(JulianFields.JULIAN_DAY, bytes.getInt());
-        return InstantText.format(day.atStartOfDay().plusNanos(nanos).toInstant(ZoneOffset.UTC));
+        return TimeTexts.of(day.atStartOfDay().plusNanos(nanos).toInstant(ZoneOffset.UTC));
     }
 
     static boolean isText(@Nullable LogicalTypeAnnotation logical) {
