@@ -11,6 +11,7 @@ import io.splashdam.streams.kstream.Materialized;
 import io.splashdam.streams.kstream.Ranked;
 import io.splashdam.streams.kstream.SessionWindows;
 import io.splashdam.streams.kstream.Watermarks;
+import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -181,6 +182,34 @@ class PipelineOperatorsIT {
                     "rocksDB");
         }
         assertThat(rig.lines.values("out")).containsExactly("id");
+    }
+
+    @Test
+    void equalDecimalsAreOneIdAlsoAfterARestart() throws Exception {
+        for (String amounts : List.of("1.0 1.00 1 2.50 100", "1.0 1.000 2.5 1E+2 3")) {
+            Stream.of(amounts.split(" ")).forEach(amount -> rig.lines.writeByKey("wide", "k", amount, START_MS));
+            run(PipelineOperatorsIT::deduplicateAmounts);
+        }
+
+        assertThat(rig.lines.values("out")).containsExactly("1.0", "2.50", "100", "3");
+    }
+
+    @Test
+    void aStoreWithTheDigestsOfUnchangedDecimalsKeepsThem() throws Exception {
+        rig.lines.writeByKey("wide", "k", "1.0", START_MS);
+        // With this order, the planner records nothing, as in earlier releases.
+        run(PipelineOperatorsIT::deduplicateAmounts, "processing.order", "arrival");
+        rig.lines.writeByKey("wide", "k", "1.0", START_MS);
+
+        run(PipelineOperatorsIT::deduplicateAmounts);
+
+        assertThat(rig.lines.values("out")).containsExactly("1.0");
+    }
+
+    private static void deduplicateAmounts(StreamsBuilder builder) {
+        builder.<String, String>stream("wide")
+                .deduplicate((key, amount) -> List.of(key, new BigDecimal(amount)), Duration.ofHours(1))
+                .to("out");
     }
 
     @Test

@@ -3,7 +3,7 @@ package io.splashdam.streams.engine.migration;
 import io.splashdam.streams.engine.changes.StoreDefinition;
 import io.splashdam.streams.engine.changes.StoreDefinitions;
 import io.splashdam.streams.engine.migration.Changelog.Entry;
-import io.splashdam.streams.engine.plan.JsonIds;
+import io.splashdam.streams.engine.plan.IdForms;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 /**
  * Continues the stores that {@code deduplicate} has written in format 2. Their entries are read like those of another period.
  *
- * <p>Format 2 has stored the JSON of an id that a function selects. Such a store keeps these ids, as {@link JsonIds} describes.
+ * <p>Format 2 has stored the JSON of an id that a function selects. Such a store keeps these ids, as {@link IdForms} describes.
  */
 final class FormerDeduplication {
     private FormerDeduplication() {}
@@ -73,7 +73,7 @@ final class FormerDeduplication {
         return Map.of(
                 name,
                 new StoreDefinition(fields).toString(),
-                StoreDefinitions.LAYOUT + JsonIds.ENTRY + name,
-                "value=" + JsonIds.JSON);
+                StoreDefinitions.LAYOUT + IdForms.ENTRY + name,
+                "value=" + IdForms.JSON);
     }
 }

@@ -27,7 +27,7 @@ public final class Planner {
      */
     public static Draft layOut(ProcessorTopology declared, Semantics semantics, Catalog catalog) {
         Draft draft = new Draft(declared, semantics, catalog);
-        JsonIds.apply(draft);
+        IdForms.apply(draft);
         ForwardJoins.apply(draft);
         Cuts.apply(draft);
         TaskLimit.apply(draft);

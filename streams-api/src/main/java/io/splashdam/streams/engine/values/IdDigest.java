@@ -10,6 +10,7 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Field;
 import java.lang.reflect.UndeclaredThrowableException;
+import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
@@ -59,6 +60,7 @@ public final class IdDigest {
     private final Map<Class<?>, Shape> shapes = new HashMap<>();
     private @Nullable Class<?> lastType;
     private Shape lastShape = new Shape(0, null);
+    private boolean normalizesDecimals;
 
     /** The objects whose fields are being written. Jackson's annotations allow cycles. */
     private final Set<Object> owners = Collections.newSetFromMap(new IdentityHashMap<>(4));
@@ -97,6 +99,16 @@ public final class IdDigest {
 
     /** Returns a new array of {@link #BYTES} bytes. */
     public byte[] of(Object id) {
+        return digest(id, false);
+    }
+
+    /** Does the same, but takes decimals with the same numeric value as equal, as keys do. */
+    public byte[] ofNormalized(Object id) {
+        return digest(id, true);
+    }
+
+    private byte[] digest(Object id, boolean normalizes) {
+        normalizesDecimals = normalizes;
         bytes.clear();
         write(id, bytes);
         sha256.update(bytes.array(), 0, bytes.size());
@@ -129,6 +141,7 @@ public final class IdDigest {
             // Avro has its own class for strings.
             case CharSequence _, Character _, UUID _, Temporal _ -> writeText(value.toString(), into);
             case Number number when isSmallInteger(number) -> writeInteger(number.longValue(), into);
+            case BigDecimal number when normalizesDecimals -> writeJson(KeyDecimals.normalize(number), into);
             case JsonNode _ -> writeJson(value, into);
             case Map<?, ?> map -> writeSorted(map.entrySet(), into);
             case Set<?> set -> writeSorted(set, into);
