@@ -59,17 +59,32 @@ class ChangedKeysIT extends SavedStateFixture {
 
     @Test
     void aKeyFindsTheRowThatHasItsKeyFromAField() throws Exception {
-        PipelineBuilder definition = files(
-                RELEASES,
-                builder -> builder.stream("releases", Consumed.of(Release.class))
-                        .join(
-                                builder.table("installs", Consumed.of(Install.class))
-                                        .toStream()
-                                        .selectKey((id, install) -> install.version())
-                                        .toTable(),
-                                (release, install) -> describe(install, release)));
+        PipelineBuilder definition = files(RELEASES, ChangedKeysIT::lookUpByField);
 
         assertThat(results(definition)).containsExactly("a:first", "b:second", "c:third");
+    }
+
+    @Test
+    void aRowWithItsKeyFromAFieldStopsAJoinWithSeveralTasks() throws Exception {
+        PipelineBuilder definition = withTasks(files(RELEASES, ChangedKeysIT::lookUpByField));
+
+        assertThatThrownBy(() -> results(definition)).hasMessageContainingAll("topic releases", "in quotes");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anEventOfALaterRunFindsSuchARowOrFailsThatRun(boolean isQuoted) throws Exception {
+        PipelineBuilder definition = withTasks(files("version,name\n1.5,second\n", ChangedKeysIT::lookUpByField));
+        assertThat(results(definition)).containsExactly("b:second");
+
+        appendRelease(isQuoted ? "\"1.0\",first\n" : "1.0,first\n");
+
+        if (isQuoted) {
+            assertThat(results(definition)).containsExactly("a:first", "b:second");
+        } else {
+            assertThatThrownBy(() -> results(definition))
+                    .hasMessageContainingAll("key 1.0", "topic releases", "in quotes");
+        }
     }
 
     @Test
@@ -163,6 +178,16 @@ class ChangedKeysIT extends SavedStateFixture {
         return installs(builder)
                 .selectKey((id, install) -> install.version())
                 .leftJoin(releases(builder), ChangedKeysIT::describe);
+    }
+
+    private static KStream<String, String> lookUpByField(StreamsBuilder builder) {
+        return builder.stream("releases", Consumed.of(Release.class))
+                .join(
+                        builder.table("installs", Consumed.of(Install.class))
+                                .toStream()
+                                .selectKey((id, install) -> install.version())
+                                .toTable(),
+                        (release, install) -> describe(install, release));
     }
 
     private static KStream<String, String> joinByForeignKey(StreamsBuilder builder) {

@@ -67,7 +67,7 @@ public final class ChangedKeys {
             return null;
         }
         if (tableTopic != null && text.indexOf('.') > 0 && DOUBLE.matcher(text).matches()) {
-            return new BigDecimal(text).stripTrailingZeros().toPlainString();
+            return wholeForm(text);
         }
         return ownTopic != null && WHOLE.matcher(text).matches() ? text + ".0" : null;
     }
@@ -77,6 +77,10 @@ public final class ChangedKeys {
         boolean isOwnChanged = otherForm.endsWith(".0");
         String topic = Objects.requireNonNull(isOwnChanged ? ownTopic : tableTopic);
         String text = isOwnChanged ? otherForm : String.valueOf(key.get());
+        return hasChanged(topic, text);
+    }
+
+    private boolean hasChanged(String topic, String text) {
         if (answers.size() >= MAX_ANSWERS) {
             answers.clear();
         }
@@ -87,10 +91,18 @@ public final class ChangedKeys {
     public void expectUnchanged(Field key) {
         String other = tableTopic == null ? null : otherForm(key);
         if (other != null && !other.endsWith(".0") && isSameText(key, other)) {
-            throw new StreamsException("the key " + key.get() + " has no row in this join, because the source of topic "
-                    + tableTopic + " has changed it to " + other + "; put that key in quotes in its file, or read the"
-                    + " field as a Long and join with String.valueOf(field)");
+            throw failure(String.valueOf(key.get()), Objects.requireNonNull(tableTopic));
         }
+    }
+
+    private static StreamsException failure(String text, String topic) {
+        return new StreamsException("the key " + text + " has no partner in this join, because the source of topic "
+                + topic + " has changed it to " + wholeForm(text) + "; put that key in quotes in its file, or read the"
+                + " field as a Long and join with String.valueOf(field)");
+    }
+
+    private static String wholeForm(String text) {
+        return new BigDecimal(text).stripTrailingZeros().toPlainString();
     }
 
     /** Does the same for a join in which a later record of the table's source would match. The pipeline reports that record. */
@@ -98,6 +110,30 @@ public final class ChangedKeys {
         expectUnchanged(key);
         if (tableTopic != null && otherForm(key) instanceof String other && !other.endsWith(".0")) {
             onMissed.accept(tableTopic, String.valueOf(key.get()));
+        }
+    }
+
+    /** Returns true if the records that look up the table have the keys of such a source. */
+    public boolean mayChangeOwnKeys() {
+        return ownTopic != null;
+    }
+
+    /**
+     * Stops a join whose table gets a row such as {@code 1.0}, if the records for that row have the key {@code 1}, and so may reach
+     * another task. The pipeline reports such a record if it arrives later.
+     *
+     * @param key must have its bytes, which rule out most keys
+     */
+    public void expectRowIsReachable(Field key) {
+        boolean mayBeDouble = key.length() > 2 && key.bytes()[key.at() + key.length() - 2] == '.';
+        if (ownTopic != null
+                && mayBeDouble
+                && key.get() instanceof String text
+                && DOUBLE.matcher(text).matches()) {
+            if (hasChanged(ownTopic, text)) {
+                throw failure(text, ownTopic);
+            }
+            onMissed.accept(ownTopic, text);
         }
     }
 

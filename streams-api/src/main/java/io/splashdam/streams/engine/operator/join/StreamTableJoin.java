@@ -16,6 +16,7 @@ import io.splashdam.streams.engine.operator.Output;
 import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.operator.TaskProgress;
 import io.splashdam.streams.engine.operator.table.JoinTimes;
+import io.splashdam.streams.engine.operator.table.NewKeys;
 import io.splashdam.streams.engine.operator.table.TableHistory;
 import io.splashdam.streams.engine.operator.table.TableView;
 import io.splashdam.streams.engine.topology.OperatorKind;
@@ -82,6 +83,9 @@ public final class StreamTableJoin implements Operator {
                 stores.stream().anyMatch(store -> store.spec().shape().kind() == StoreShape.Kind.VERSIONED);
         this.changedKeys = new ChangedKeys(context, table.readStores());
         this.hasAllRows = keyOf != null || context.getsAllKeys();
+        if (!hasAllRows && changedKeys.mayChangeOwnKeys()) {
+            table.stores().forEach(store -> NewKeys.of(context, store).addListener(changedKeys::expectRowIsReachable));
+        }
         this.keyOf = keyOf;
         this.isLeft = isLeft;
         this.joiner = joiner;

@@ -59,6 +59,7 @@ public final class TableState {
     private final @Nullable TableHistory history;
 
     private final JoinTimes joinTimes;
+    private final NewKeys newKeys;
 
     /** False for the table of a stream. A sorted event can then precede a row with the same time. */
     private final boolean precedesEvents;
@@ -90,6 +91,7 @@ public final class TableState {
         this.keySerde = context.keyCodec(store.name(), store.keySerde());
         this.slots = new KeySlots(this.store, keySerde);
         this.joinTimes = JoinTimes.ofTable(context, store.name(), keySerde);
+        this.newKeys = NewKeys.of(context, store.name());
         this.precedesEvents = context.readsTableTopic();
         this.values = new StoreValues(this.store, context.valueCodec(store.name(), store.valueSerde()));
         this.output = context.output();
@@ -244,6 +246,10 @@ public final class TableState {
      * of each commit is forwarded.
      */
     void update(int slot, Row in, Field next, @Nullable Field old, long timestampMs) {
+        if (newKeys.hasListeners() && !next.isNull() && !store.isPresent(slot)) {
+            Field bytes = in.key().serialized(keySerde, key);
+            newKeys.onKey(Field.of(bytes.bytes(), bytes.at(), bytes.length(), keySerde));
+        }
         long validToMs = VersionedStore.VALID_TO_UNDEFINED;
         if (versions != null) {
             validToMs = putVersion(versions, slot, next, timestampMs);
