@@ -633,11 +633,22 @@ class HistoryIT extends ShopFixture {
         run(through.apply("orders"));
         roll(3);
 
-        assertThat(failure(through.apply("sales"))).hasMessageContaining("give it the topic orders again");
+        assertThat(failure(through.apply("sales")))
+                .hasMessageContainingAll(
+                        "give it the topic orders again",
+                        "nothing reads it any longer",
+                        "new RecalculateOptions().allow(\"topic.orders\"))");
         assertThat(assertThrows(
                         PipelineException.class, () -> recalculate(through.apply("sales"), new RecalculateOptions())))
                 .hasMessageContaining("topic.orders: nothing reads it any longer");
         assertThat(input.rows("copies", "id")).hasSize(6);
+
+        recalculate(through.apply("sales"), new RecalculateOptions().allow("topic.orders"));
+        assertThat(input.rows("copies", "id"))
+                .containsExactlyInAnyOrderElementsOf(input.files.values().stream()
+                        .flatMap(List::stream)
+                        .map(ShopFiles.Line::id)
+                        .toList());
     }
 
     @Test

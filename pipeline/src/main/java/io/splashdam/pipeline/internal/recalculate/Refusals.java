@@ -70,8 +70,11 @@ public final class Refusals {
     }
 
     private static String describe(List<Obstacle> obstacles) {
-        return "Nothing has been recalculated, because of:\n"
-                + obstacles.stream().map(each -> "  " + each + "\n").collect(Collectors.joining());
+        return "Nothing has been recalculated, because of:\n" + lines(obstacles);
+    }
+
+    static String lines(List<Obstacle> obstacles) {
+        return obstacles.stream().map(each -> "  " + each + "\n").collect(Collectors.joining());
     }
 
     /** @param obstacles those that have prevented a recalculation at the end of the run */

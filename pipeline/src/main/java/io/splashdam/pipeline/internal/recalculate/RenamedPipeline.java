@@ -36,7 +36,7 @@ record RenamedPipeline(Review review, StoredPipeline pipeline) {
 
     /** Returns the {@link #refusal}, or else one that a recalculation answers. */
     Optional<PipelineException> refusalOfStart() {
-        return refusal().or(() -> RenamedSources.refusalOfNewTopic(review, pipeline.logClient()));
+        return refusal().or(() -> RenamedSources.refusalOfNewTopic(review, pipeline));
     }
 
     static void expectNone(Optional<PipelineException> refusal) {

@@ -1,6 +1,7 @@
 package io.splashdam.pipeline.internal.recalculate;
 
 import io.splashdam.pipeline.PipelineException;
+import io.splashdam.pipeline.Recalculation.Obstacle;
 import io.splashdam.pipeline.internal.graph.Part;
 import io.splashdam.pipeline.internal.metadata.PipelineRecords;
 import io.splashdam.pipeline.internal.provenance.Provenance;
@@ -8,8 +9,9 @@ import io.splashdam.pipeline.internal.remedy.PipelineRemedies;
 import io.splashdam.pipeline.internal.task.Receiver;
 import io.splashdam.pipeline.internal.task.SourceOffsets;
 import io.splashdam.streams.engine.log.LogClient;
-import io.splashdam.streams.engine.remedy.Remedy;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Lets a source that has been renamed continue where it was, so that its topic gets no record twice. It can be repeated. */
@@ -48,7 +50,8 @@ final class RenamedSources {
      * Refuses a start in which a new source with a new topic takes the place of a removed one, because its readers would get all events
      * again. In a program, a source usually has the name of its topic.
      */
-    static Optional<PipelineException> refusalOfNewTopic(Review review, LogClient log) {
+    static Optional<PipelineException> refusalOfNewTopic(Review review, StoredPipeline pipeline) {
+        LogClient log = pipeline.logClient();
         return newSources(review)
                 .filter(source -> !source.outputs().stream().allMatch(review.graph()::isOnlyTable))
                 .flatMap(source -> review.removed(Part.Kind.SOURCE).stream()
@@ -61,10 +64,22 @@ final class RenamedSources {
                                         source + " would start from its beginning, in the place of source."
                                                 + former.id()
                                                 + ".\nIf it reads the same input, give it the topic " + topic
-                                                + " again, or use "
-                                                + Remedy.RECALCULATE + ". If it reads other input, use "
-                                                + PipelineRemedies.ACCEPT))))
+                                                + " again" + orRecalculate(review, pipeline)
+                                                + "If it reads other input, use " + PipelineRemedies.ACCEPT))))
                 .findFirst();
+    }
+
+    /** Ends a sentence with the recalculation that would not be refused, and with what that one loses or repeats. */
+    private static String orRecalculate(Review review, StoredPipeline pipeline) {
+        List<Obstacle> obstacles = RecalculationPlan.ofCommand(review, pipeline, Choices.onlyAllowing(Set.of()))
+                .describe(Set.of())
+                .obstacles();
+        if (!obstacles.stream().allMatch(Obstacle::canBeAllowed)) {
+            return ". ";
+        }
+        List<String> names = obstacles.stream().map(Obstacle::name).distinct().toList();
+        return ", or use " + PipelineRemedies.recalculate(List.of(), names)
+                + (names.isEmpty() ? ". " : ", which allows this:\n" + Refusals.lines(obstacles));
     }
 
     private static Stream<Part> newSources(Review review) {
