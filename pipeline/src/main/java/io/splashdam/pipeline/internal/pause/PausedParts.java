@@ -10,6 +10,7 @@ import io.splashdam.pipeline.internal.graph.ConnectorDefinition;
 import io.splashdam.pipeline.internal.graph.PartGraph;
 import io.splashdam.pipeline.internal.graph.PipelineApplication;
 import io.splashdam.pipeline.internal.metadata.PipelineRecords;
+import io.splashdam.pipeline.internal.remedy.ChangedCode;
 import io.splashdam.pipeline.internal.task.ConnectRunner;
 import io.splashdam.pipeline.internal.task.ConnectorSupervisor;
 import io.splashdam.streams.KafkaStreams;
@@ -59,6 +60,7 @@ public final class PausedParts implements PauseControl, ConnectorSupervisor, Aut
     private final Thread checker;
     private volatile boolean isService;
     private volatile boolean isOpen;
+    private volatile ChangedCode changedCode = ChangedCode.NONE;
 
     /** @param skip the text in the errors of the records that are skipped, or null */
     public PausedParts(PartGraph parts, LogClient logClient, @Nullable String skip, InstantSource clock) {
@@ -87,6 +89,11 @@ public final class PausedParts implements PauseControl, ConnectorSupervisor, Aut
     @Override
     public boolean isService() {
         return isService;
+    }
+
+    /** Sets what follows the advice to recalculate in the message of a pause. */
+    public void setChangedCode(ChangedCode found) {
+        changedCode = found;
     }
 
     /** Supervises an application that has not started. */
@@ -197,7 +204,7 @@ public final class PausedParts implements PauseControl, ConnectorSupervisor, Aut
     }
 
     private synchronized void pause(
-            SupervisedPart part, String cause, Throwable failure, @Nullable FailedRecord record, boolean isTemporary) {
+            SupervisedPart part, String error, Throwable failure, @Nullable FailedRecord record, boolean isTemporary) {
         Pause earlier = pauses.get(part.name());
         if (earlier != null && !earlier.isAttempting()) {
             // Another thread of the part has failed first. This failure is repeated when the part continues.
@@ -206,6 +213,7 @@ public final class PausedParts implements PauseControl, ConnectorSupervisor, Aut
         long nowMs = clock.millis();
         boolean isRepeated = earlier != null && isTemporary;
         long sinceMs = earlier != null && isRepeated ? earlier.sinceMs() : nowMs;
+        String cause = changedCode.addTo(error);
         var pause = new Pause(part, cause, failure, record, isTemporary, sinceMs, nowMs, false);
         pauses.put(part.name(), pause);
         part.pause(cause);
@@ -215,8 +223,9 @@ public final class PausedParts implements PauseControl, ConnectorSupervisor, Aut
     }
 
     private void report(Pause pause) {
-        String line = pause.part().name() + " is paused: " + pause.cause().replaceFirst("\\.$", "") + ". "
-                + pause.remedy(parts) + ".";
+        String line = changedCode.addTo(pause.part().name() + " is paused: "
+                        + pause.cause().replaceFirst("\\.$", "") + ". " + pause.remedy(parts))
+                + ".";
         if (pause.record() != null || pause.failure() instanceof IOException) {
             log.error(line);
             log.debug("The stack of this failure", pause.failure());

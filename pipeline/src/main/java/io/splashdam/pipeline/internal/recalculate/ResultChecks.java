@@ -11,6 +11,7 @@ import io.splashdam.pipeline.internal.graph.PipelineDefinition;
 import io.splashdam.pipeline.internal.graph.RecalculationKeys;
 import io.splashdam.pipeline.internal.migration.PipelineMigration;
 import io.splashdam.pipeline.internal.provenance.Cause;
+import io.splashdam.pipeline.internal.remedy.ChangedCode;
 import io.splashdam.pipeline.internal.runtime.Failures;
 import io.splashdam.pipeline.internal.runtime.PipelineInstance;
 import io.splashdam.pipeline.internal.runtime.StartChecks;
@@ -55,7 +56,7 @@ public final class ResultChecks {
     private List<Obstacle> obstaclesAtEnd = List.of();
 
     /** The {@link Review#noteOnChangedCode} of this start. */
-    private String noteOnChangedCode = "";
+    private volatile ChangedCode changedCode = ChangedCode.NONE;
 
     public ResultChecks(PipelineDefinition definition) {
         this.keys = definition.settings().recalculation();
@@ -146,14 +147,15 @@ public final class ResultChecks {
      */
     public void beforeStart(PipelineInstance instance, boolean isService, boolean isSecondRun)
             throws InterruptedException {
-        noteOnChangedCode = "";
+        changedCode = ChangedCode.NONE;
         try (Reviewer reviewer = new Reviewer(instance, fingerprints)) {
             RenamedPipeline.expectNone(new RenamedPipeline(reviewer.review(), reviewer.pipeline()).refusalOfStart());
             adopt(reviewer);
             boolean recalculates = !isService && (keys.isOnChange() || isSecondRun || reviewer.hasWorkForEachRun());
             boolean hasWarned = recalculates && !recalculateOnChange(reviewer, causes(isSecondRun));
             Review review = reviewer.review();
-            noteOnChangedCode = review.noteOnChangedCode();
+            changedCode = new ChangedCode(review.noteOnChangedCode());
+            instance.paused().setChangedCode(changedCode);
             if (review.isBlocked()) {
                 throw Refusals.blocked(review, isService);
             }
@@ -279,17 +281,16 @@ public final class ResultChecks {
     }
 
     /**
-     * Returns a failure whose advice to recalculate also says that the code has changed. Connectors and applications word such advice
-     * without a review. The failure of an application's start is about the change itself, and stays as it is.
+     * Returns a failure whose advice to recalculate also says that the code has changed. The failure
+     * of an application's start is about the change itself, and stays as it is.
      */
     public RuntimeException withChangedCode(RuntimeException failure) {
         String message = String.valueOf(failure.getMessage());
+        String completed = changedCode.addTo(message);
         if (failure instanceof PipelineException advice
-                && !noteOnChangedCode.isEmpty()
-                && message.contains("recalculate")
+                && !completed.equals(message)
                 && !(advice.getCause() instanceof StartFailure)) {
-            return new PipelineException(
-                    advice.reason(), message.replaceFirst("\\.$", "") + noteOnChangedCode, advice.getCause());
+            return new PipelineException(advice.reason(), completed, advice.getCause());
         }
         return failure;
     }
