@@ -312,9 +312,9 @@ class FeedTest extends DataFilesFixture {
             true  | item,cents |      | tea,3 cup,9 | jam,4 tea,3 | line 3 equals a line of an earlier file
             true  | no,cents   | no   | o1,3 o2,9   | o3,4 o2,8   | line 3 has the key of a line of an earlier file
             true  | id,item    |      | 1,tea 1,cup | 2,tea 1,cup | line 3 equals a line of an earlier file
-            true  | id,item    |      | 1,tea ,sum  | 2,cup 1,jam | line 3 has the id of a line of an earlier file
+            true  | id,item    |      | ,pot 1,tea  | 2,cup 1,jam | line 3 has the id of a line of an earlier file
             false | id,item    |      | 1,tea 2,cup | 3,tea 3,cup | line 3 has the id of an earlier line of this file
-            true  | id,item    |      | 1,tea 2,cup | 2,cup ,jam  | line 3 has no id, although earlier lines have one
+            true  | id,item    |      | 1,tea 2,cup | ,jam 2,cup  | line 2 has no id, although earlier lines have one
             """)
     void linesWithoutIdsRaiseAQuestion(
             boolean isRenamed, String names, String key, String first, String second, String problem)

@@ -55,7 +55,11 @@ interface DataFileReader extends AutoCloseable {
         var fields = new PathFields(files.fieldsOf(file.name()), files.format());
         try {
             return files.format() instanceof RecordFormat
-                    ? TextFileReader.open(files, fields, file, from, readsLastLine, marks, growing)
+                    ? RowOfTotals.around(
+                            TextFileReader.open(files, fields, file, from, readsLastLine, marks, growing),
+                            files,
+                            fields,
+                            file)
                     : ParquetFileReader.open(files, fields, file, from, marks);
         } catch (RetriableFailure e) {
             return null;
