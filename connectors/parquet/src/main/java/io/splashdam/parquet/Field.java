@@ -3,6 +3,7 @@ package io.splashdam.parquet;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.splashdam.pipeline.internal.row.TextBuffer;
+import io.splashdam.pipeline.internal.row.TopicReaders;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Function;
@@ -14,6 +15,7 @@ import org.apache.parquet.schema.LogicalTypeAnnotation.MapKeyValueTypeAnnotation
 import org.apache.parquet.schema.LogicalTypeAnnotation.MapLogicalTypeAnnotation;
 import org.apache.parquet.schema.Type;
 import org.apache.parquet.schema.Type.Repetition;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes the JSON of a field directly from its columns. Structs and maps become objects, and lists become arrays. The levels of
@@ -49,16 +51,25 @@ final class Field {
 
     /** Creates the field for all rows of a row group. */
     static Field root(GroupType schema, Function<Place, Column> columns, RowJson row) {
-        return new Field(schema, new Place(List.of(), 0, 0), Shape.STRUCT, columns, row);
+        return new Field(schema, new Place(List.of(), List.of(), 0, 0), Shape.STRUCT, columns, row);
     }
 
-    /** Locates a field in the schema. */
-    record Place(List<String> path, int definitionLevel, int repetitionLevel) {
-        private Place of(Type child) {
+    /**
+     * Locates a field in the schema.
+     *
+     * @param field the path without the groups of lists and maps
+     */
+    record Place(List<String> path, List<String> field, int definitionLevel, int repetitionLevel) {
+        private Place of(Type child, @Nullable String name) {
             return new Place(
-                    Stream.concat(path.stream(), Stream.of(child.getName())).toList(),
+                    with(path, child.getName()),
+                    name == null ? field : with(field, name),
                     definitionLevel + (child.isRepetition(Repetition.REQUIRED) ? 0 : 1),
                     repetitionLevel + (child.isRepetition(Repetition.REPEATED) ? 1 : 0));
+        }
+
+        private static List<String> with(List<String> names, String last) {
+            return Stream.concat(names.stream(), Stream.of(last)).toList();
         }
     }
 
@@ -72,7 +83,7 @@ final class Field {
         this.json = row.json();
         List<Type> fields = type.isPrimitive() ? List.of() : type.asGroupType().getFields();
         this.children = fields.stream()
-                .map(child -> new Field(child, place.of(child), shape, columnAt, row))
+                .map(child -> new Field(child, place.of(child, nameInJson(child)), shape, columnAt, row))
                 .toArray(Field[]::new);
         this.columns = type.isPrimitive()
                 ? new Column[] {columnAt.apply(place)}
@@ -83,6 +94,12 @@ final class Field {
         name.writeString(type.getName());
         name.write(':');
         this.label = name.toBytes();
+    }
+
+    /** Returns null for a child that is no field of a class. */
+    private @Nullable String nameInJson(Type child) {
+        boolean isKey = shape == Shape.ENTRY && type.asGroupType().getFieldIndex(child.getName()) == 0;
+        return shape == Shape.STRUCT ? child.getName() : isKey ? TopicReaders.KEYS : null;
     }
 
     private static Shape shapeOf(Type type, Shape ofParent) {

@@ -12,7 +12,10 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.channels.FileChannel;
 import java.util.Iterator;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import org.apache.parquet.column.ColumnDescriptor;
 import org.apache.parquet.column.ColumnReadStore;
 import org.apache.parquet.column.impl.ColumnReadStoreImpl;
@@ -45,6 +48,7 @@ public final class ParquetInput implements RowInput {
     private final @Nullable String createdBy;
     private final RowJson json;
     private final Iterator<BlockMetaData> groups;
+    private final Set<List<String>> binaryFields = new LinkedHashSet<>();
     private @Nullable Field rows;
     private long rowsLeftInGroup;
     private long rowsToSkip;
@@ -107,6 +111,11 @@ public final class ParquetInput implements RowInput {
         return json.finish();
     }
 
+    @Override
+    public Set<List<String>> binaryFields() {
+        return binaryFields;
+    }
+
     private void read(Field root) {
         rowsLeftInGroup--;
         json.begin();
@@ -135,6 +144,8 @@ public final class ParquetInput implements RowInput {
                 type.getPrimitiveTypeName() == PrimitiveTypeName.BINARY && type.getLogicalTypeAnnotation() == null;
         if (isBare && readsBinaryAsString) {
             type = type.withLogicalTypeAnnotation(LogicalTypeAnnotation.stringType());
+        } else if (isBare) {
+            binaryFields.add(place.field());
         }
         return new Column(store.getColumnReader(column), type, json);
     }

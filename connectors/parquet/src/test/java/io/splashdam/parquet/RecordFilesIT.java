@@ -223,7 +223,7 @@ class RecordFilesIT {
         return output;
     }
 
-    record Shop(String digest) {}
+    record Shop(byte[] digest) {}
 
     @Test
     void bytesThatHappenToBeUtf8KeepTheirDigits() throws Exception {
@@ -240,11 +240,12 @@ class RecordFilesIT {
                             .application(
                                     "read",
                                     builder -> builder.stream("in", Consumed.of(Shop.class))
-                                            .foreach((id, shop) -> read.add(id + " " + shop.digest()))),
+                                            .foreach(
+                                                    (id, shop) -> read.add(id + " " + Arrays.toString(shop.digest())))),
                     splashdam);
         }
 
-        assertThat(read).containsExactlyInAnyOrder("\\x007f \\x007f", "\\x0080 \\x0080");
+        assertThat(read).containsExactlyInAnyOrder("\\x007f [0, 127]", "\\x0080 [0, -128]");
     }
 
     @Test

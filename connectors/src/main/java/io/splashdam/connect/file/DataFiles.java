@@ -7,6 +7,7 @@ import io.splashdam.connect.format.FileFormat;
 import io.splashdam.connect.format.ParquetRows;
 import io.splashdam.connect.format.TextLines;
 import io.splashdam.connect.format.WholeFiles;
+import io.splashdam.connect.internal.file.data.BinaryColumns;
 import io.splashdam.connect.internal.file.data.DataFileOptions;
 import io.splashdam.connect.internal.file.data.EventFileSource;
 import io.splashdam.connect.internal.file.data.EventIds;
@@ -58,7 +59,14 @@ import org.jspecify.annotations.Nullable;
  * line has lacked it or a file has repeated one of its values. If the lines have ids, the source stops at a line
  * without an id, and at an id that occurs twice in a file. Otherwise it stops at an overwritten file, and at a new file
  * that repeats a line, an id or a key that has been unique. It also stops if an overwritten file has held records that
- * have expired.
+ * have expired. If two lines of an event have different columns, and only applications read the topic, only the key and the
+ * fields of their classes are compared.
+ *
+ * <p>A mirror of events stops at a line with the id of a line in another file, unless a line lacks the id, or a file repeats one. It
+ * does not compare the files if only tables, sinks that upsert, or {@code deduplicate} read the topic.
+ *
+ * <p>The last row of a CSV file is rejected as a row of totals if it is the only one without a key, or the only one with an empty
+ * column {@code id}. With a declared id, only the columns of that id count. With {@code withoutIds()}, each row is data.
  *
  * <p>For a table, a bad line stops the source before it changes a row, unless bad records are skipped. A feed that
  * moves its files passes on all their rows. A service waits for a file of a mirror that has become empty, and for an
@@ -101,7 +109,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A damaged compressed file is rejected after its last whole line. A skipped JSON object with an unclosed quote or
  * brace takes the rest of its line with it. In Parquet, bytes arrive as hexadecimal digits with PostgreSQL's prefix,
- * and Spark's {@code INT96} arrives as an instant.
+ * and Spark's {@code INT96} arrives as an instant. The source stops if a class of its pipeline has a {@code String} for a
+ * binary column without an annotation.
  *
  * <p>Immutable: the fields of a copy are set before it is returned.
  */
@@ -176,7 +185,7 @@ public final class DataFiles implements RereadableSourceConnector {
 
     /**
      * Returns a copy in which these columns identify an event, in all files. A feed skips a line whose id is known, and stops if that
-     * line differs from the known one. A corrected line of a mirror keeps its place, so its results are not sent again. By default, a
+     * line differs from the known one. A mirror stops if two files have the same id. Its corrected line keeps its place, so its results are not sent again. By default, a
      * column {@code id} is the id, unless a file repeats one of its values.
      *
      * @param columns {@code "*"} stands for the whole line
@@ -299,6 +308,7 @@ public final class DataFiles implements RereadableSourceConnector {
         if (format instanceof ParquetRows) {
             // A missing module is reported before the first file arrives.
             ParquetFile.factory();
+            new BinaryColumns(files).checkRecorded();
         }
         if (given.offsets().isEmpty()) {
             new FileSelection(files).checkFirstStart();

@@ -1,8 +1,10 @@
 package io.splashdam.connect.recalculate;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import com.fasterxml.jackson.annotation.JsonAlias;
 import io.splashdam.connect.file.DataFiles;
 import io.splashdam.connect.format.CsvLines;
 import io.splashdam.pipeline.Pipeline;
@@ -17,6 +19,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Locale;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,6 +32,8 @@ class NightlyMishapsIT extends ShopFixture {
     private static final String CHANGED_CODE = "The code or settings of app.daily have changed too";
 
     record Purchase(String shop, long cents) {}
+
+    record Refundable(long cents, @JsonAlias("paid_back") Optional<Long> refund) {}
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
@@ -72,6 +77,87 @@ class NightlyMishapsIT extends ShopFixture {
         Files.delete(input.directory.resolve("orders/may.csv"));
         input.correct("march", 0, 170);
         assertThat(failure(fed(changed))).hasMessageContaining("reread(").hasMessageNotContaining(CHANGED_CODE);
+    }
+
+    @Test
+    void adviceOfAPausedPartSaysThatTheCodeHasChanged() throws Exception {
+        input.add("march", "s1", 0, 100);
+        run(fed(SHOP));
+
+        try (Pipeline service = build(fed(SHOP.withFactor(2)))) {
+            service.serve();
+            Files.writeString(
+                    input.directory.resolve("orders/may.csv"),
+                    "id,shop,placed,cents\n"
+                            + input.files.get("march").getFirst().withCents(150) + "\n");
+
+            await().until(() -> !service.paused().isEmpty());
+            assertThat(service.paused().getFirst().cause())
+                    .contains("reread(\"orders\")")
+                    .containsOnlyOnce(CHANGED_CODE);
+        }
+    }
+
+    @Test
+    void failureWithoutThatAdviceDoesNotMentionTheCode() throws Exception {
+        input.add("march", "s1", 0, 100);
+        run(fed(SHOP));
+        Files.writeString(input.directory.resolve("orders/recalculated.csv"), "id,shop\n1,2,3\n");
+
+        assertThat(failure(fed(SHOP.withFactor(2))))
+                .hasMessageContaining("recalculated.csv line 2")
+                .hasMessageNotContaining(CHANGED_CODE);
+    }
+
+    @Test
+    void copyOfAFileOfAMirrorIsAQuestion() throws Exception {
+        input.addMany("march", 3);
+        input.add("april", "s2", 1, 200);
+        run(program(SHOP));
+        Path copy = Files.copy(
+                input.directory.resolve("orders/march.csv"), input.directory.resolve("orders/march (1).csv"));
+
+        assertThat(failure(program(SHOP))).hasMessageContainingAll("march (1).csv", "march.csv", "feed");
+        input.correct("april", 0, 250);
+        assertThat(failure(program(SHOP))).hasMessageContainingAll("march (1).csv", "Nothing has been recalculated");
+
+        Files.delete(copy);
+        run(program(SHOP));
+        expectFresh(SHOP);
+    }
+
+    @Test
+    void columnThatNothingReadsMayComeAndGo() throws Exception {
+        input.addMany("march", 3);
+        run(fed(SHOP));
+        input.exportedAt = "tuesday";
+        input.add("march", "s2", 1, 200);
+        run(fed(SHOP));
+        input.exportedAt = "";
+        input.add("march", "s2", 1, 300);
+
+        run(fed(SHOP));
+
+        expectFresh(SHOP);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"s1,150,,x", "s2,100,,x", "s1,100,5,x"})
+    void newColumnHidesNoChangeOfTheKeyOrOfAField(String changed) throws Exception {
+        Path orders = Files.writeString(input.directory.resolve("orders/all.csv"), "id,shop,cents\no1,s1,100\n");
+        PipelineBuilder program = Pipeline.builder("shop")
+                .set("state.dir", input.directory.resolve("state"))
+                .source("orders", DataFiles.feed(orders).as(CsvLines.of("shop")))
+                .application(
+                        "amounts",
+                        builder -> builder.withTypes().stream("orders", Consumed.of(Refundable.class))
+                                .mapValues(Refundable::cents)
+                                .to("amounts"));
+        run(program);
+
+        Files.writeString(orders, "id,shop,cents,Paid Back,note\no1," + changed + "\n");
+
+        assertThat(failure(program)).hasMessageContaining("corrects 1 event");
     }
 
     @Test

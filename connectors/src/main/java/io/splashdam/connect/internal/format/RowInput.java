@@ -5,6 +5,8 @@ import io.splashdam.connect.format.RecordFormat.BadFormat;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the rows of one Parquet file. Used by one thread. */
@@ -31,6 +33,12 @@ public interface RowInput {
      */
     @Nullable
     Row next() throws IOException, BadFormat;
+
+    /**
+     * Returns the paths of the fields whose bytes have no annotation, and are not read as text. They are known after the first row, and have
+     * the form of {@code TopicReaders.declareString}.
+     */
+    Set<List<String>> binaryFields();
 
     /** Opens files. The module {@code splashdam-parquet} provides this service. */
     interface Factory {

@@ -8,10 +8,12 @@ import io.splashdam.pipeline.connector.SourceConnector.Readers;
 import io.splashdam.pipeline.connector.SourceConnector.Repeats;
 import io.splashdam.pipeline.connector.SourceConnector.Trait;
 import io.splashdam.pipeline.internal.remedy.PipelineRemedies;
+import io.splashdam.pipeline.internal.row.TopicReaders;
 import io.splashdam.pipeline.internal.row.TopicWriters;
 import io.splashdam.streams.engine.graph.WritersFirst;
 import io.splashdam.streams.engine.pipeline.RecordPaths;
 import io.splashdam.streams.engine.pipeline.SerdeFormat;
+import io.splashdam.streams.serde.JsonSerde;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -254,6 +256,21 @@ public final class PartGraph {
         boolean hasUnorderedKeys =
                 applications().stream().anyMatch(each -> each.outline().writesNewKeys(topic));
         return new TopicWriters(keys, values, !textSourcesOf(topic).isEmpty(), hasUnorderedKeys);
+    }
+
+    /** Returns the formats in which the applications and sinks read the values of a topic. */
+    public TopicReaders valueReadersOf(String topic) {
+        List<SerdeFormat> formats = new ArrayList<>();
+        applications()
+                .forEach(application -> formats.addAll(application.outline().valueReadersOf(topic)));
+        for (Part reader : readersOf(topic)) {
+            if (reader instanceof ConnectorDefinition sink && sink.settings().valueClass() instanceof Class<?> type) {
+                formats.add(SerdeFormat.of(JsonSerde.of(type)));
+            }
+        }
+        boolean areAll = readersOf(topic).stream().allMatch(PipelineApplication.class::isInstance)
+                && parts.stream().noneMatch(part -> part.matches(topic));
+        return new TopicReaders(formats, areAll);
     }
 
     /** Returns the sources that write a topic with keys that are text. */

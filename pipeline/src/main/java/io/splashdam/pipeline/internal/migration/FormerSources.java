@@ -8,6 +8,7 @@ import io.splashdam.pipeline.connector.SourceConnector.Repeats;
 import io.splashdam.pipeline.internal.graph.ConnectorDefinition;
 import io.splashdam.pipeline.internal.migration.SourceMigration.Migrated;
 import io.splashdam.pipeline.internal.reset.Request;
+import io.splashdam.pipeline.internal.row.TopicReaders;
 import io.splashdam.pipeline.internal.task.SourceTopic;
 import io.splashdam.pipeline.internal.task.TopicHistory;
 import io.splashdam.streams.engine.log.LogClient;
@@ -111,7 +112,7 @@ final class FormerSources {
         }
         String topic = connector.topic();
         SourceConnector.Context former = new SourceTopic(
-                        request.graph().isOnlyTable(topic), Repeats.COUNT, Readers.UNKNOWN, null)
+                        request.graph().isOnlyTable(topic), Repeats.COUNT, Readers.UNKNOWN, TopicReaders.UNKNOWN, null)
                 .context(
                         connector.name(),
                         offsets,

@@ -10,6 +10,8 @@ import io.splashdam.pipeline.internal.graph.PartGraph;
 import io.splashdam.pipeline.internal.graph.PipelineDefinition;
 import io.splashdam.pipeline.internal.index.IndexDirectory;
 import io.splashdam.pipeline.internal.index.IndexedHistory;
+import io.splashdam.pipeline.internal.row.ReadTopic;
+import io.splashdam.pipeline.internal.row.TopicReaders;
 import io.splashdam.streams.engine.log.HostBroker;
 import io.splashdam.streams.engine.log.LogClient;
 import java.nio.file.Path;
@@ -27,9 +29,11 @@ public record SourceTopic(
         boolean isTable,
         Repeats repeats,
         Readers readers,
+        TopicReaders values,
         @Nullable IndexDirectory index) {
     /** Describes a topic whose readers are unknown. */
-    public static final SourceTopic UNKNOWN = new SourceTopic(false, Repeats.COUNT, Readers.UNKNOWN, null);
+    public static final SourceTopic UNKNOWN =
+            new SourceTopic(false, Repeats.COUNT, Readers.UNKNOWN, TopicReaders.UNKNOWN, null);
 
     /** Describes the topic of a source of a pipeline. This can ask the targets of the sinks that read the topic. */
     public static SourceTopic of(ConnectorDefinition source, PipelineDefinition pipeline, LogClient logClient) {
@@ -41,17 +45,30 @@ public record SourceTopic(
                 state == null ? null : new IndexDirectory(state.resolve(pipeline.id() + "@" + source.name()));
         PartGraph graph = pipeline.graph();
         String topic = source.topic();
-        return new SourceTopic(graph.isOnlyTable(topic), graph.repeatsIn(topic), graph.rowReadersOf(topic), index);
+        return new SourceTopic(
+                graph.isOnlyTable(topic),
+                graph.repeatsIn(topic),
+                graph.rowReadersOf(topic),
+                graph.valueReadersOf(topic),
+                index);
     }
 
     /** Returns the parameters for opening a source. */
     public Context context(
             String source, Map<String, String> offsets, boolean isOnce, TopicHistory topic, Runnable wakeUp) {
-        SourceHistory history = index == null ? topic : new Indexed(topic, index);
+        SourceHistory history = index == null ? new Known(topic, values) : new Indexed(topic, values, index);
         return new Context(source, offsets, isOnce, isTable, repeats, readers, history, wakeUp);
     }
 
-    private record Indexed(TopicHistory topic, IndexDirectory directory) implements IndexedHistory {
+    private record Known(TopicHistory topic, TopicReaders readers) implements ReadTopic {
+        @Override
+        public void read(long fromMs, Predicate<SourceRecord> receiver) {
+            topic.read(fromMs, receiver);
+        }
+    }
+
+    private record Indexed(TopicHistory topic, TopicReaders readers, IndexDirectory directory)
+            implements IndexedHistory, ReadTopic {
         @Override
         public void read(long fromMs, Predicate<SourceRecord> receiver) {
             topic.read(fromMs, receiver);

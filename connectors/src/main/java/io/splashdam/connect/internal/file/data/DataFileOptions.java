@@ -11,6 +11,8 @@ import io.splashdam.connect.internal.format.PathFields;
 import io.splashdam.pipeline.connector.SourceConnector;
 import io.splashdam.pipeline.internal.remedy.EditedInputException;
 import io.splashdam.pipeline.internal.remedy.PipelineRemedies;
+import io.splashdam.pipeline.internal.row.ReadTopic;
+import io.splashdam.pipeline.internal.row.TopicReaders;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Path;
@@ -79,6 +81,10 @@ public record DataFileOptions(
     /** Returns true if a line may be skipped because its event is known. A whole file is its own event, unless an id is declared. */
     boolean comparesLines() {
         return !isMirror && ids.rule() != EventIds.Rule.NONE && (ids.isDeclared() || !(format instanceof WholeFiles));
+    }
+
+    TopicReaders readers() {
+        return ReadTopic.readersOf(context.history());
     }
 
     LineDigests lineDigests() {

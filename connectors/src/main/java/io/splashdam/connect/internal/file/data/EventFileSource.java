@@ -27,6 +27,7 @@ import org.slf4j.Logger;
  * <pre>
  *   list ─► compare ─► read the rest of each file ─► list …
  *              │              └ {@link NewLines}: a feed skips the known events, and fails at a correction or a doubt
+ *              │                  a mirror fails at an event that two files have
  *              ├ a mirror has edits ─► fail; a service first waits until the files have stopped changing
  *              └ a file of a feed was overwritten ─► read it from its beginning
  * </pre>
@@ -322,7 +323,8 @@ public final class EventFileSource implements Source {
     /** Returns true if the next file has to be compared with records that are only in the topic. */
     private boolean needsHistory() {
         DataFile file = pending.element();
-        return reader == null && lines.needsHistory(file, overwritten.contains(file.name()));
+        return reader == null
+                && lines.needsHistory(file, overwritten.contains(file.name()), Objects.requireNonNull(listed));
     }
 
     private void readNext(CountingOutput output, long maxBytes, boolean mayReadTopic) throws IOException {

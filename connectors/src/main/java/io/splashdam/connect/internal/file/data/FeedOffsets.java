@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds those of the {@link EventOffsets} with which a feed decides which lines are new. Owned by one thread.
+ * Holds those of the {@link EventOffsets} with which a source decides which lines are new. Owned by one thread.
  *
  * <pre>
  *   event-accepted   the number of the reading that lists the accepted corrections
@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  *   event-reread     a {@link Rereading}
  *   event-version    changes with each record that is delivered, and names the index that has them all
  *   event-last       the greatest path that has delivered rows
+ *   event-no-ids     the columns that have turned out not to identify the lines of a mirror
  * </pre>
  */
 final class FeedOffsets {
@@ -32,6 +33,7 @@ final class FeedOffsets {
     private static final String REREAD = "event-reread";
     private static final String VERSION = "event-version";
     private static final String LAST_PATH = "event-last";
+    private static final String NO_IDS = "event-no-ids";
 
     /** Keeps a small file with short lines from causing a huge estimate. */
     private static final long MIN_ESTIMATED_LINE_BYTES = 32;
@@ -51,7 +53,7 @@ final class FeedOffsets {
         this.files = files;
         this.offsets = offsets;
         this.changes = changes;
-        for (String key : List.of(ACCEPTED, OUTDATED, VERSION, LAST_PATH)) {
+        for (String key : List.of(ACCEPTED, OUTDATED, VERSION, LAST_PATH, NO_IDS)) {
             values.compute(key, (_, _) -> committed.get(key));
         }
         this.rereading = committed.get(REREAD) instanceof String text ? Rereading.parse(text) : null;
@@ -77,6 +79,15 @@ final class FeedOffsets {
                 || (isRereading() && offsets.positions().size() > 1)
                 || offsets.readings().values().stream().anyMatch(each -> !each.equals(own) && !each.isEmpty())
                 || offsets.wasOverwritten();
+    }
+
+    /** Returns true if a {@link MirrorCheck} has found that the present columns of the id are missing or not unique. */
+    boolean lacksIds() {
+        return String.join(",", files.ids().columns()).equals(values.get(NO_IDS));
+    }
+
+    void noteLackOfIds() {
+        set(NO_IDS, String.join(",", files.ids().columns()));
     }
 
     /** Returns the hashes of the lines that were rejected before the file of a reading was overwritten. */
@@ -167,9 +178,17 @@ final class FeedOffsets {
         return rereading != null && reading > rereading.lastReading() && reading < rereading.firstUnread();
     }
 
+    /** Returns true if a mirror has given up all its readings, and has not begun a new one. Its topic may still have their records. */
+    boolean isMirrorBeginningAgain() {
+        return files.isMirror() && offsets.readings().isEmpty() && offsets.lastReading() > 0;
+    }
+
     /** Returns false if the files are being read again, and the record with an id is from before that. */
     boolean isCurrent(long id) {
         long reading = Span.readingOf(id);
+        if (files.isMirror()) {
+            return offsets.readings().containsKey(reading);
+        }
         return rereading == null || (reading > rereading.lastReading() && reading <= offsets.lastReading());
     }
 

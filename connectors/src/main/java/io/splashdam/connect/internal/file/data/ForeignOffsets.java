@@ -32,7 +32,7 @@ final class ForeignOffsets {
     ForeignOffsets(DataFileOptions files, Map<String, String> committed, Predicate<String> isOwn) {
         this.files = files;
         this.keys = committed.keySet().stream()
-                .filter(key -> !isOwn.test(key) && !IDENTITY.contains(key))
+                .filter(key -> !isOwn.test(key) && !IDENTITY.contains(key) && !key.equals(BinaryColumns.KEY))
                 .collect(Collectors.toSet());
         this.hasMarkedRecords = committed.containsKey(WriterId.KEY);
         this.replacesLog = files.isMirror() && keys.stream().anyMatch(LogPositions::isProperty);

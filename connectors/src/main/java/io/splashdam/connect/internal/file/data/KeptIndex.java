@@ -4,7 +4,7 @@ import io.splashdam.pipeline.internal.index.IndexedHistory;
 import io.splashdam.pipeline.internal.index.SlotTable;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps an index of a feed between two runs. It is used again only with the offsets and the topic that it was derived from. */
+/** Keeps an index of events between two runs. It is used again only with the offsets and the topic that it was derived from. */
 final class KeptIndex {
     /** An index of a service is built again without the expired records when it has at least this size, and has doubled. */
     private static final long MIN_OUTGROWN_SIZE = 1 << 20;
@@ -24,6 +24,7 @@ final class KeptIndex {
         this.offsets = offsets;
         this.store = files.context().history() instanceof IndexedHistory indexed
                         && !offsets.feed().isRereading()
+                        && !offsets.feed().isMirrorBeginningAgain()
                 ? indexed
                 : null;
         this.beginning = store == null ? "" : store.beginning();

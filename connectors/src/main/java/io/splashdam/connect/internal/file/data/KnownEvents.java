@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
 final class KnownEvents implements AutoCloseable {
     private static final int CONTENT = 0;
     private static final int MARK = 1;
-    static final int COLUMNS = 2;
+    private static final int OUTLINE = 2;
+    static final int COLUMNS = 3;
 
     /** These entries stand for facts about all lines. */
     private static final Digest HAS_NO_IDS = Digest.of(0, 1);
@@ -28,7 +29,7 @@ final class KnownEvents implements AutoCloseable {
     /** Says what a line is. */
     enum Verdict {
         NEW,
-        /** The topic has the line, or the user has chosen to keep another version of it. */
+        /** The topic has the line, possibly with other columns that nothing reads, or the user has chosen to keep another version of it. */
         KNOWN,
         /** The topic has another line with this id. */
         CORRECTED,
@@ -61,6 +62,7 @@ final class KnownEvents implements AutoCloseable {
         this.files = files;
         this.offsets = offsets;
         this.line = files.lineDigests();
+        line.setReadColumns(files.readers().columns());
         this.accepted = offsets.feed().acceptedLines();
         this.index = keptIndex(files, offsets);
         boolean wasKept = index.take(table);
@@ -77,7 +79,7 @@ final class KnownEvents implements AutoCloseable {
     }
 
     static KeptIndex keptIndex(DataFileOptions files, EventOffsets offsets) {
-        return new KeptIndex("events 1", files, offsets);
+        return new KeptIndex("events 2 " + files.readers().columns(), files, offsets);
     }
 
     private void readTopic() {
@@ -115,9 +117,8 @@ final class KnownEvents implements AutoCloseable {
         id = line.read(record);
         long slot = hasIds && id != null ? table.find(id) : DigestTable.MISSING;
         long other = slot == DigestTable.MISSING ? -1 : table.get(slot, MARK);
-        boolean contradicts = other >= 0
-                && other != mark
-                && (Span.readingOf(other) == Span.readingOf(mark) || table.get(slot, CONTENT) != line.content());
+        boolean contradicts =
+                other >= 0 && other != mark && (Span.readingOf(other) == Span.readingOf(mark) || !isSame(table, slot));
         if (hasIds && !files.ids().isDeclared() && (id == null || contradicts)) {
             giveUpIds();
             return false;
@@ -187,9 +188,12 @@ final class KnownEvents implements AutoCloseable {
             return Verdict.REPEATS_ID;
         }
         knownContent = events.get(slot, CONTENT);
-        return knownContent == line.content() || isAmong(accepted, record, line.content())
-                ? Verdict.KNOWN
-                : Verdict.CORRECTED;
+        return isSame(events, slot) || isAmong(accepted, record, line.content()) ? Verdict.KNOWN : Verdict.CORRECTED;
+    }
+
+    private boolean isSame(DigestTable events, long slot) {
+        return events.get(slot, CONTENT) == line.content()
+                || LineDigests.differOnlyInUnreadColumns(events.get(slot, OUTLINE), line.outline());
     }
 
     /** Earlier releases have listed the accepted lines by the hashes of their bytes. */
@@ -240,6 +244,7 @@ final class KnownEvents implements AutoCloseable {
             long slot = events.add(id);
             events.set(slot, CONTENT, line.content());
             events.set(slot, MARK, mark);
+            events.set(slot, OUTLINE, line.outline());
         }
     }
 

@@ -35,10 +35,13 @@ public final class LineDigests {
 
     private static final long FNV_PRIME = 0x100000001b3L;
 
+    /** The bits of an {@link #outline} that stand for the names of the columns. */
+    private static final long NAME_BITS = 0xffff;
+
     /** @param role the index among the columns of the id, or one of the constants */
     // Instances are never compared.
     @SuppressWarnings("ArrayRecordComponent")
-    private record Column(byte[] name, long nameHash, int role) {}
+    private record Column(byte[] name, long nameHash, int role, boolean isRead) {}
 
     private final EventIds.Rule rule;
     private final boolean hasFields;
@@ -54,8 +57,13 @@ public final class LineDigests {
     /** The columns of the last line, by their places. */
     private final List<Column> columns = new ArrayList<>();
 
+    /** The simplified names of the columns that the readers of the topic use. Null if they may use all. */
+    private @Nullable Set<String> readNames;
+
     private final byte[] @Nullable [] idParts;
     private long content;
+    private long names;
+    private long readContent;
     private long wholeHigh;
     private long wholeLow;
 
@@ -73,6 +81,11 @@ public final class LineDigests {
         this.idParts = new byte[idNames.size()][];
         Stream.concat(ids.ignored().stream(), Stream.ofNullable(fileNameField))
                 .forEach(name -> ignoredNames.add(FieldNames.simplify(name)));
+    }
+
+    /** Sets the columns whose values an {@link #outline} has, or null for all. Must precede the first line. */
+    void setReadColumns(@Nullable Set<String> simplifiedNames) {
+        readNames = simplifiedNames;
     }
 
     /** Returns the id of a line for a comparison with other lines of the same source, or null if it has none. */
@@ -93,6 +106,8 @@ public final class LineDigests {
         byte[] value = Objects.requireNonNullElse(record.value(), new byte[0]);
         Arrays.fill(idParts, null);
         content = 0;
+        names = 0;
+        readContent = record.key() instanceof byte[] key && readNames != null ? hash(0, key, 0, key.length) : 0;
         wholeHigh = 0;
         wholeLow = 0;
         if (hasFields && fields.open(value)) {
@@ -145,6 +160,16 @@ public final class LineDigests {
         return content;
     }
 
+    /** Returns a hash of the names of that line's columns, together with one of its key and of the values that are read. */
+    long outline() {
+        return readNames == null ? 0 : (names & NAME_BITS) | (readContent & ~NAME_BITS);
+    }
+
+    /** Returns true if the lines of two outlines have other columns, but the readers of the topic cannot tell them apart. */
+    static boolean differOnlyInUnreadColumns(long outline, long other) {
+        return outline != other && (outline & ~NAME_BITS) == (other & ~NAME_BITS);
+    }
+
     private Column columnAt(int place, byte[] object) {
         Column known = place < columns.size() ? columns.get(place) : null;
         if (known != null
@@ -157,7 +182,8 @@ public final class LineDigests {
         var column = new Column(
                 Arrays.copyOfRange(object, fields.nameFrom(), fields.nameTo()),
                 hash(0, simplified, 0, simplified.length),
-                role);
+                role,
+                readNames != null && readNames.contains(name));
         if (known != null) {
             columns.set(place, column);
         } else if (place < MAX_KNOWN_COLUMNS) {
@@ -167,11 +193,13 @@ public final class LineDigests {
     }
 
     private void readField(byte[] object, Column column) {
+        names += column.role() == IGNORED ? 0 : column.nameHash();
         if (column.role() == IGNORED || fields.isEmpty()) {
             return;
         }
         if (column.role() == OTHER) {
-            addContent(column.nameHash(), object, fields.valueFrom(), fields.valueTo());
+            long hash = addContent(column.nameHash(), object, fields.valueFrom(), fields.valueTo());
+            readContent += column.isRead() ? hash : 0;
         } else {
             byte[] part = idPart(object);
             idParts[column.role()] = part;
@@ -186,14 +214,16 @@ public final class LineDigests {
                 : Arrays.copyOfRange(object, fields.valueFrom(), fields.valueTo());
     }
 
-    /** Sums do not depend on the order of the columns. */
-    private void addContent(long nameHash, byte[] bytes, int from, int to) {
-        content += hash(nameHash, bytes, from, to);
+    /** Sums do not depend on the order of the columns. Returns the hash of the field. */
+    private long addContent(long nameHash, byte[] bytes, int from, int to) {
+        long hash = hash(nameHash, bytes, from, to);
+        content += hash;
         if (rule == EventIds.Rule.WHOLE_LINE) {
             Digest field = digester.add(nameHash).add(bytes, from, to - from).finish();
             wholeHigh += field.high();
             wholeLow += field.low();
         }
+        return hash;
     }
 
     static long hash(long seed, byte[] bytes, int from, int to) {

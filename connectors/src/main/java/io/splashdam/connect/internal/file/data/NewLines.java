@@ -21,11 +21,13 @@ import org.jspecify.annotations.Nullable;
  * of the source.
  *
  * <p>A file whose ids are all new is parsed once. Unless the id is declared, a {@link FeedCheck} examines the rest of the file
- * before the first line is skipped. The answer to a question can then still be that all lines are new.
+ * before the first line is skipped. The answer to a question can then still be that all lines are new. A mirror skips no line, and
+ * has a {@link MirrorCheck} instead.
  */
 final class NewLines implements AutoCloseable {
     private final DataFileOptions files;
     private final EventOffsets offsets;
+    private final MirrorCheck mirror;
 
     /** At most one of the two indexes is open. */
     private @Nullable SeenIds seen;
@@ -57,10 +59,14 @@ final class NewLines implements AutoCloseable {
     NewLines(DataFileOptions files, EventOffsets offsets) {
         this.files = files;
         this.offsets = offsets;
+        this.mirror = new MirrorCheck(files, offsets);
     }
 
     /** Returns true if {@link #admit} may read the topic. */
-    boolean needsHistory(DataFile file, boolean isOverwritten) {
+    boolean needsHistory(DataFile file, boolean isOverwritten, FileListing listing) {
+        if (files.isMirror()) {
+            return seen == null && mirror.isNeeded(listing);
+        }
         if (!offsets.feed().comparesLines(file.name(), isOverwritten)) {
             return false;
         }
@@ -82,12 +88,16 @@ final class NewLines implements AutoCloseable {
     }
 
     /**
-     * Called before a file is opened. Changes no offset.
+     * Called before a file is opened. Changes no position.
      *
      * @param mayReadTopic the result of {@link #needsHistory}
      * @throws EditedInputException if the user has to decide about its lines
      */
     void admit(DataFile file, boolean isOverwritten, FileListing listing, boolean mayReadTopic) throws IOException {
+        if (files.isMirror()) {
+            admitToMirror(listing);
+            return;
+        }
         boolean compares = offsets.feed().comparesLines(file.name(), isOverwritten);
         boolean needsLines = isCheckDue || isOverwritten;
         if (!compares || (mayReadTopic && isOutgrown()) || (seen != null && needsLines)) {
@@ -114,6 +124,21 @@ final class NewLines implements AutoCloseable {
                 check.check(file, isOverwritten).expectNone(files);
             }
             isChecked = true;
+        }
+    }
+
+    private void admitToMirror(FileListing listing) throws IOException {
+        isCompared = mirror.isNeeded(listing);
+        if (isCheckDue) {
+            isCheckDue = false;
+            discardIndex();
+        } else if (isCompared && seen == null) {
+            seen = SeenIds.open(files, offsets);
+        }
+        if (seen != null) {
+            seen.expect(() -> offsets.feed().estimateUnreadLines(listing));
+        } else if (isCompared) {
+            mirror.check(listing);
         }
     }
 

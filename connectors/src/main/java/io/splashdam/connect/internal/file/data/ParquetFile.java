@@ -38,6 +38,7 @@ public final class ParquetFile implements AutoCloseable {
     private final PathFields fields;
     private final JsonLines keys;
     private final int maxRecordBytes;
+    private final BinaryColumns binaryColumns;
     private @Nullable RowInput input;
     private Marks marks = Marks.NONE;
     private LineHeader.@Nullable MarkedLines markedRows;
@@ -50,11 +51,12 @@ public final class ParquetFile implements AutoCloseable {
     private boolean hasPassedRow;
 
     /** Opens a file, to continue at a row that is counted from 1. */
-    ParquetFile(Location location, PathFields fields, int maxRecordBytes, long row) throws IOException {
+    ParquetFile(Location location, PathFields fields, DataFileOptions files, long row) throws IOException {
         this.location = location;
         this.fields = fields;
         this.keys = new JsonLines(fields.format().key());
-        this.maxRecordBytes = maxRecordBytes;
+        this.maxRecordBytes = files.maxRecordBytes();
+        this.binaryColumns = new BinaryColumns(files);
         this.row = row;
         this.channel = TextFile.access(location, location::openOnDisk);
     }
@@ -119,6 +121,9 @@ public final class ParquetFile implements AutoCloseable {
         if (next == null) {
             isAtEnd = true;
             return 0;
+        }
+        if (!hasPassedRow) {
+            binaryColumns.check(location.toString(), rows.binaryFields(), output);
         }
         if (!addToRun(next, output)) {
             passRun(output, sourcePartition);

@@ -29,7 +29,7 @@ final class ParquetFileReader implements DataFileReader {
     static @Nullable ParquetFileReader open(
             DataFileOptions files, PathFields fields, DataFile file, FilePosition from, Marks marks)
             throws IOException {
-        var rows = new ParquetFile(file.location(), fields, files.maxRecordBytes(), from.line());
+        var rows = new ParquetFile(file.location(), fields, files, from.line());
         try {
             Content content = rows.content(file.size());
             if (from.length() > 0 && !content.equals(from.content())) {

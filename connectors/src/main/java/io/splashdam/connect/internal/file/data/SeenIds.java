@@ -8,8 +8,8 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Knows only which ids a feed has delivered, which is enough until an id returns. {@link KnownEvents} then takes its place, so a collision
- * of two hashes only costs time. Owned by one thread.
+ * Knows only which ids a source has delivered, which is enough until an id returns. {@link KnownEvents} or a {@link MirrorCheck} then
+ * decides, so a collision of two hashes only costs time. Owned by one thread.
  */
 final class SeenIds implements AutoCloseable {
     private final KeptIndex kept;
@@ -35,15 +35,17 @@ final class SeenIds implements AutoCloseable {
         if (!wasKept) {
             kept.create(table);
         }
-        if (!wasKept && offsets.lastReading() > 0) {
-            files.context().history().read(0, record -> offsets.markOf(record) < 0 || addStored(record));
+        if (!wasKept && offsets.lastReading() > 0 && !offsets.feed().isMirrorBeginningAgain()) {
+            files.context().history().read(0, record -> {
+                long mark = offsets.markOf(record);
+                return mark < 0 || !offsets.feed().isCurrent(mark) || addStored(record);
+            });
         }
         this.builtSize = table.size();
     }
 
     /**
-     * Returns null if the feed needs its {@link KnownEvents}, because an id has returned or is missing. It may read the topic, unless the
-     * feed has never read a file.
+     * Returns null if an id has returned or is missing. It may read the topic, unless the source has never read a file.
      */
     static @Nullable SeenIds open(DataFileOptions files, EventOffsets offsets) {
         if (files.ids().columns().isEmpty()

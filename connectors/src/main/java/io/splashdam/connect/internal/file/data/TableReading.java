@@ -256,7 +256,10 @@ final class TableReading implements AutoCloseable {
 
         @Override
         public void setOffset(String sourcePartition, @Nullable String offset) {
-            throw new IllegalStateException("Expected only records from " + file.name() + ", but got an offset");
+            if (!sourcePartition.equals(BinaryColumns.KEY)) {
+                throw new IllegalStateException("Expected only records from " + file.name() + ", but got an offset");
+            }
+            output.setOffset(sourcePartition, offset);
         }
     }
 
