@@ -86,8 +86,10 @@ class BinaryColumnsIT {
             pipeline.recalculate(new RecalculateOptions().reread("in"));
             pipeline.run();
         }
-        try (var files = Files.newDirectoryStream(temp.resolve("out"), "*.txt")) {
-            assertThat(files).singleElement().satisfies(file -> assertThat(file).hasContent("City[cityName=Tromsø]"));
+        try (var files = Files.list(temp.resolve("out"))) {
+            assertThat(files.filter(file -> file.toString().endsWith(".txt")))
+                    .singleElement()
+                    .satisfies(file -> assertThat(file).hasContent("City[cityName=Tromsø]"));
         }
     }
 

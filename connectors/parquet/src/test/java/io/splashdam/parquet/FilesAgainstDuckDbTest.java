@@ -155,7 +155,8 @@ class FilesAgainstDuckDbTest {
 
     private void assertSameRows(FileFormat format, String table) throws Exception {
         CollectingOutput out = new CollectingOutput();
-        try (Polled source = TestSource.of(DataFiles.mirror(directory + "/**").as(format))
+        try (Polled source = TestSource.of(
+                        DataFiles.mirror(directory + "/**").withoutIds().as(format))
                 .once()
                 .open(out)) {
             while (!source.isExhausted()) {
