@@ -49,6 +49,7 @@ class FileEncodingTest {
         }
         CollectingOutput out = new CollectingOutput();
         TestSource watch = TestSource.of(DataFiles.feed(inbox)
+                        .withoutIds()
                         .movingTo(inbox.resolve("done"))
                         .as(format)
                         .withCharset(charset))

@@ -237,7 +237,7 @@ class ForeignFilesTest extends DataFilesFixture {
         Files.writeString(path("a"), text.replace('\'', '"'), UTF_8);
         Files.writeString(path("b"), text.replace('\'', '"'), UTF_16);
 
-        assertThat(run(files("*").as(new JsonLines("id")))).hasSize(4);
+        assertThat(run(files("*").withoutIds().as(new JsonLines("id")))).hasSize(4);
 
         assertThat(out.rejected).hasSize(2).allMatch(error -> error.contains("ends within its array"));
     }
