@@ -67,6 +67,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The last row of a CSV file is rejected as a row of totals if it is the only one without a key, or the only one with an empty
  * column {@code id}. With a declared id, only the columns of that id count. With {@code withoutIds()}, each row is data.
+ * So is a row that a service reads from a file that has grown within {@code settle.ms}.
  *
  * <p>For a table, a bad line stops the source before it changes a row, unless bad records are skipped. A feed that
  * moves its files passes on all their rows. A service waits for a file of a mirror that has become empty, and for an

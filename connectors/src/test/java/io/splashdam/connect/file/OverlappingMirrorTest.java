@@ -4,11 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.splashdam.connect.TestSource;
+import io.splashdam.connect.TestSource.Polled;
 import io.splashdam.connect.format.CsvLines;
 import io.splashdam.pipeline.connector.Source;
 import io.splashdam.pipeline.connector.SourceConnector.Repeats;
+import io.splashdam.pipeline.connector.SourceRecord;
+import io.splashdam.pipeline.internal.index.IndexDirectory;
+import io.splashdam.pipeline.internal.index.IndexedHistory;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -108,5 +113,47 @@ class OverlappingMirrorTest extends DataFilesFixture {
         reread(mirror);
 
         assertThat(topic()).hasSize(4);
+    }
+
+    @Test
+    void aLaterFeedKnowsTheEventsOfAFileWhoseEditWasAccepted() throws IOException {
+        runWithIndex(mirror);
+        write("a", "id,n\n1,b\n2,a\n");
+        accept(mirror);
+        for (String id : new String[] {"5", "6"}) {
+            write("b" + id, "id,n\n" + id + ",a\n");
+            runWithIndex(mirror);
+        }
+        write("c", OVERLAPPING);
+
+        runWithIndex(feed("*").as(CsvLines.of(null)));
+
+        assertThat(topic()).hasSize(6).doesNotHaveDuplicates();
+    }
+
+    private void runWithIndex(DataFiles files) throws IOException {
+        try (Polled source =
+                TestSource.of(files).withHistory(new IndexedTopic()).once().open(out.offsets)) {
+            while (!source.isExhausted()) {
+                source.poll(out, 1 << 20);
+            }
+        }
+    }
+
+    private final class IndexedTopic implements IndexedHistory {
+        @Override
+        public void read(long fromMs, Predicate<SourceRecord> receiver) {
+            out.read(fromMs, receiver);
+        }
+
+        @Override
+        public IndexDirectory directory() {
+            return new IndexDirectory(path(".state/index"));
+        }
+
+        @Override
+        public String beginning() {
+            return "";
+        }
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.connect.TestSource;
 import io.splashdam.connect.format.CsvLines;
+import io.splashdam.pipeline.connector.Source;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -31,7 +32,7 @@ class RowOfTotalsTest extends DataFilesFixture {
             out.rejected.clear();
 
             assertThat(run(source)).hasSize(2);
-            assertThat(out.rejected).singleElement().asString().contains("line 4", "totals", "id=none");
+            assertThat(out.rejected).singleElement().asString().contains("line 4", "totals", "id=COLUMNS", "id=none");
         }
     }
 
@@ -43,6 +44,19 @@ class RowOfTotalsTest extends DataFilesFixture {
 
         assertThat(run(orders())).isEmpty();
         assertThat(out.rejected).hasSize(1);
+    }
+
+    @Test
+    void aServiceRejectsItOnlyInAFileThatIsNotGrowing() throws IOException {
+        write("a", ORDERS + "Total,,300\n");
+        write("b", "id,shop,cents\no3,s1,1\n");
+        try (Source source = TestSource.of(files("*").as(CsvLines.of("shop"))).open(out)) {
+            assertThat(follow(source, 0)).hasSize(3);
+            append("b", "o4,,1\n");
+
+            assertThat(follow(source, 800)).singleElement().asString().contains("o4");
+        }
+        assertThat(out.rejected).singleElement().asString().contains("Total");
     }
 
     @Test

@@ -59,7 +59,8 @@ interface DataFileReader extends AutoCloseable {
                             TextFileReader.open(files, fields, file, from, readsLastLine, marks, growing),
                             files,
                             fields,
-                            file)
+                            file,
+                            from)
                     : ParquetFileReader.open(files, fields, file, from, marks);
         } catch (RetriableFailure e) {
             return null;

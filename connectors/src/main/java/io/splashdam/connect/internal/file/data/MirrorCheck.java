@@ -66,7 +66,7 @@ final class MirrorCheck {
             throw new EditedInputException(repetition + ", so the mirror would count this event twice. If a file is a"
                     + " copy, remove it. If the exports overlap, read them as a feed"
                     + PipelineRemedies.inJava("DataFiles.feed")
-                    + ". If the ids begin again in each file, declare id=none"
+                    + ". If each line has to arrive, because the ids begin again or later files update rows, declare id=none"
                     + PipelineRemedies.inJava("withoutIds"));
         }
         checked = listing;

@@ -49,10 +49,19 @@ final class RowOfTotals implements DataFileReader {
         this.file = file;
     }
 
-    /** Adds the check to a reader that needs it. A feed of events rejects each line without a declared id anyway. */
+    /**
+     * Adds the check to a reader that needs it. A feed of events rejects each line without a declared id anyway. While a service follows a
+     * growing file, each row is the last one for a moment.
+     */
     static @Nullable DataFileReader around(
-            @Nullable DataFileReader reader, DataFileOptions files, PathFields pathFields, DataFile file) {
+            @Nullable DataFileReader reader,
+            DataFileOptions files,
+            PathFields pathFields,
+            DataFile file,
+            FilePosition from) {
+        boolean isFollowed = !files.isOnce() && from.length() > 0 && file.quietMs() < files.settleMs();
         boolean isNeeded = files.format() instanceof CsvLines
+                && !isFollowed
                 && !files.ids().columns().isEmpty()
                 && (!files.ids().isDeclared() || files.isMirror() || files.isTable());
         return reader != null && isNeeded ? new RowOfTotals(reader, files, pathFields, file) : reader;
@@ -116,8 +125,10 @@ final class RowOfTotals implements DataFileReader {
     }
 
     private static String reason(String column) {
-        return "is the last row, and the only one without a value of " + column + ", as a row of totals is; remove it,"
-                + " or declare id=none" + PipelineRemedies.inJava("withoutIds") + " if each row is data";
+        return "is the last row, and the only one without a value of " + column + ", as a row of totals is; remove it."
+                + " If it is data, declare the columns that identify a row with id=COLUMNS"
+                + PipelineRemedies.inJava("identifiedBy")
+                + ", or id=none" + PipelineRemedies.inJava("withoutIds") + " if no file repeats earlier rows";
     }
 
     /** Returns the names of those {@link #filled} columns that are empty in a row. */

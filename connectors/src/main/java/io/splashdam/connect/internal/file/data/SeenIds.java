@@ -28,7 +28,8 @@ final class SeenIds implements AutoCloseable {
     private long[] entries = {};
 
     private SeenIds(DataFileOptions files, EventOffsets offsets) {
-        this.kept = new KeptIndex("ids 2", files, offsets);
+        // A feed cannot use the index of a mirror, which lacks the records of the files whose edits were accepted.
+        this.kept = new KeptIndex(files.isMirror() ? "ids of a mirror 1" : "ids 2", files, offsets);
         this.line = files.lineDigests();
         boolean wasKept = kept.take(table);
         this.keptSize = table.size();
