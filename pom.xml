@@ -159,8 +159,9 @@
     <mysql.version>26.10.0</mysql.version>
     <sqlite.version>3.55.0.0</sqlite.version>
 
-    <!-- `perf compare` downloads it for the comparison of whole pipelines. No module depends on it. -->
-    <flink.version>2.4.0</flink.version>
+    <!-- `perf compare` downloads it for the comparison of whole pipelines. No module depends on it.
+         2.4.0 cannot be resolved: flink-runtime needs the pom of flink-queryable-state, which is missing. -->
+    <flink.version>2.3.0</flink.version>
     <!-- Its jar contains the only client of Confluent's for Java that Maven Central has. -->
     <flink.avro.registry.version>2.3.0</flink.avro.registry.version>
     <junit.version>6.1.3</junit.version>
