@@ -135,9 +135,12 @@ class PerformancePageTest {
     }
 
     private static String origin(Report report, String part) throws IOException {
-        return "`perf/measure` has produced these medians of %d runs at commit %s on %.10s. Machine: %s.\n"
+        int pairs = report.run().pairs();
+        return "%s at commit %s on %.10s. Machine: %s.\n"
                 .formatted(
-                        report.run().pairs(),
+                        pairs == 1
+                                ? "These figures are from single pairs of runs"
+                                : "`perf/measure` has produced these medians of %d runs".formatted(pairs),
                         Files.readString(RESULTS.resolve(part + ".commit")).strip(),
                         report.run().startedAt(),
                         new Wording(report).machine());
