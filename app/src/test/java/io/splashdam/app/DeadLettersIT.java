@@ -357,7 +357,7 @@ class DeadLettersIT {
         runTwoSteps(0);
         awaitLetters(1);
         CommandRun.withInput(
-                "@format=7\n",
+                "@format=8\n",
                 "produce",
                 "--bootstrap",
                 bootstrap,
@@ -366,10 +366,10 @@ class DeadLettersIT {
                 "--key-separator",
                 "=");
 
-        assertThat(letters("--replay", "dead", "--execute").err()).contains("format version 7");
+        assertThat(letters("--replay", "dead", "--execute").err()).contains("format version 8");
         assertThat(CommandRun.of("stores", "--application-id", "shop", "--bootstrap", bootstrap)
                         .err())
-                .contains("format version 7");
+                .contains("format version 8");
         awaitLetters(1);
     }
 

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** An application refuses what a newer release has written, and leaves it as it is. */
 class NewerFormatIT {
-    private static final String[] REFUSAL = {"format version 7", "reads up to 6", "use the newer version"};
+    private static final String[] REFUSAL = {"format version 8", "reads up to 7", "use the newer version"};
 
     @TempDir
     Path temp;
@@ -76,7 +76,7 @@ class NewerFormatIT {
     @ValueSource(strings = {"app-store-definitions", "app-splashdam-reset"})
     void newerTopicIsRefused(String topic) {
         rig.create(topic);
-        rig.lines.writeByKey(topic, "@format", "7");
+        rig.lines.writeByKey(topic, "@format", "8");
 
         assertThatThrownBy(() -> rig.start(Mode.EMBEDDED, NewerFormatIT::count))
                 .hasMessageContaining(topic)
@@ -140,7 +140,7 @@ class NewerFormatIT {
 
         var commits = Embedded.on(rig.splashdam).unwrap(LogClient.class).latestCommits("app");
         String metadata = commits.values().iterator().next().metadata();
-        assertThat(new String(Base64.getDecoder().decode(metadata), ISO_8859_1)).contains("@format\0\0\0\0\0\0\0\5");
+        assertThat(new String(Base64.getDecoder().decode(metadata), ISO_8859_1)).contains("@format\0\0\0\0\0\0\0\7");
     }
 
     /** A running instance meets such an offset when it takes over a task from a newer instance. */
@@ -149,7 +149,7 @@ class NewerFormatIT {
     void newerOffsetIsNotOverwritten(Mode mode) throws Exception {
         var offsets = Map.of(
                 new TopicPartition("in", 0),
-                new OffsetAndMetadata(1, CommitMetadata.NONE.with("@format", 7).encode()));
+                new OffsetAndMetadata(1, CommitMetadata.NONE.with("@format", 8).encode()));
         try (Admin admin = Admin.create(Map.of("bootstrap.servers", rig.bootstrap()))) {
             admin.alterConsumerGroupOffsets("app", offsets).all().get();
 

@@ -356,6 +356,42 @@ class TimersTest {
                         tuple("paid", "at 2", at(32)));
     }
 
+    /** Earlier versions have kept the last value of a key in its state. */
+    @Test
+    void theSilenceOfAnEarlierVersionIsReportedOrEnded() {
+        start(input("beats").silentFor(ofMinutes(30), Timed.as("quiet")));
+        for (String key : List.of("silent", "alive", "late")) {
+            pipe("beats", key, 5);
+            driver.getKeyValueStore("quiet-state").put(key, "earlier");
+            driver.getKeyValueStore("quiet-timers").put(key, listOf(Stream.of("silence"), at(35)));
+        }
+        pipe("beats", "alive", 10);
+        pipe("beats", "late", 1);
+        driver.advanceWallClockTime(ofMinutes(60));
+
+        assertThat(out.readRecordsToList())
+                .extracting(TestRecord::key, TestRecord::value, TestRecord::getRecordTime)
+                .containsExactly(
+                        tuple("late", "earlier", at(35)),
+                        tuple("silent", "earlier", at(35)),
+                        tuple("alive", "at 10", at(40)));
+        assertThat(driver.getKeyValueStore("quiet-state").approximateNumEntries())
+                .isZero();
+    }
+
+    @Test
+    void aSilenceThatIsSetMovedAndReportedCausesSevenChangelogRecords() {
+        start(input("beats").silentFor(ofMinutes(30)));
+        var beats = driver.createInputTopic("beats", TEXT.serializer(), TEXT.serializer());
+        String large = "x".repeat(20_000);
+        beats.pipeInput("pump", "first " + large, at(0));
+        beats.pipeInput("pump", large, at(1));
+        driver.advanceWallClockTime(ofMinutes(60));
+
+        assertThat(out.readValuesToList()).containsExactly(large);
+        assertThat(changelogValues()).hasSize(7);
+    }
+
     @Test
     void aLongListOfTimersOfAnEarlierVersionFiresInOrder() {
         start(input("in")
@@ -382,14 +418,19 @@ class TimersTest {
     }
 
     private long changelogBytes() {
-        var bytes = Serdes.ByteArray().deserializer();
-        long total = driver.producedTopicNames().stream()
-                .filter(topic -> topic.endsWith("-changelog"))
-                .flatMap(topic -> driver.createOutputTopic(topic, bytes, bytes).readValuesToList().stream())
+        long total = changelogValues().stream()
                 .mapToLong(value -> value == null ? 0 : value.length)
                 .sum();
         assertThat(total).isPositive();
         return total;
+    }
+
+    private List<byte[]> changelogValues() {
+        var bytes = Serdes.ByteArray().deserializer();
+        return driver.producedTopicNames().stream()
+                .filter(topic -> topic.endsWith("-changelog"))
+                .flatMap(topic -> driver.createOutputTopic(topic, bytes, bytes).readValuesToList().stream())
+                .toList();
     }
 
     private KGroupedStream<String, String> input(String topic) {

@@ -78,7 +78,7 @@ class FileSinkTest {
 
     @ParameterizedTest
     @CsvSource({
-        "@format 7, 'format version 7, but this version of Splashdam reads up to 6: use the newer version'",
+        "@format 8, 'format version 8, but this version of Splashdam reads up to 7: use the newer version'",
         "orders-0 7 10, unknown line",
         "orders-0 7 10 2 txt more, unknown line"
     })

@@ -128,6 +128,13 @@ public final class CacheLimit {
         }
     }
 
+    /** Returns what {@link #grow} has borrowed, except for the room of one write. The cache grows again if its entries are read. */
+    public void shrink() {
+        if (pool != null && bytes() > unwrittenBytes) {
+            borrow(pool, unwrittenBytes);
+        }
+    }
+
     private void borrow(CachePool from, long totalBytes) {
         wantedBytes = Math.min(MAX_BORROWED_BYTES, Math.max(0, totalBytes - (long) (ownBytes * from.ownShare())));
         from.request(this, wantedBytes);

@@ -274,14 +274,12 @@ public final class RocksBackend implements StateBackend {
 
     @Override
     public StateCursor range(int store, byte @Nullable [] from, byte @Nullable [] to) {
-        return RocksCursor.forward(
-                database.newIterator(families[store], options.read), from, to, e -> readFailure(store, e));
+        return RocksCursor.forward(database, families[store], options.read, from, to, e -> readFailure(store, e));
     }
 
     @Override
     public StateCursor reverseRange(int store, byte @Nullable [] from, byte @Nullable [] to) {
-        return RocksCursor.reverse(
-                database.newIterator(families[store], options.read), from, to, e -> readFailure(store, e));
+        return RocksCursor.reverse(database, families[store], options.read, from, to, e -> readFailure(store, e));
     }
 
     @Override
@@ -391,9 +389,10 @@ public final class RocksBackend implements StateBackend {
         }
     }
 
-    private void enlargeFilter(int store) {
+    private void adaptToLargeStore(int store) {
         try {
-            options.enlargeFilter(database, families[store]);
+            options.adaptToLargeStore(
+                    database, families[store], specs.get(store).shape().kind() == StoreShape.Kind.KEY_VALUE);
         } catch (RocksDBException e) {
             throw DatabaseFailure.whileWriting(directory, "Writing the options", e);
         }
@@ -416,7 +415,7 @@ public final class RocksBackend implements StateBackend {
         public void put(int store, byte[] key, int keyAt, int keyLength, byte[] value, int valueAt, int valueLength) {
             encoder.put(familyIds[store], key, keyAt, keyLength, value, valueAt, valueLength);
             if (++puts[store] == RocksOptions.PUTS_OF_LARGE_STORE) {
-                enlargeFilter(store);
+                adaptToLargeStore(store);
             }
         }
 

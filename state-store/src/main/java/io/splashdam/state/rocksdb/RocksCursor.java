@@ -5,8 +5,12 @@ import io.splashdam.state.StateException;
 import java.util.Arrays;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.rocksdb.ColumnFamilyHandle;
+import org.rocksdb.ReadOptions;
+import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
+import org.rocksdb.Slice;
 
 /**
  * Iterates over the keys from {@code from} (inclusive) to {@code to} (exclusive) in either direction. A null bound
@@ -16,42 +20,60 @@ final class RocksCursor implements StateCursor {
     private final RocksIterator iterator;
     private final boolean isReverse;
 
-    /** The bound at which the iteration ends. */
-    private final byte @Nullable [] end;
+    private final ReadOptions options;
+
+    /** The bound at which the iteration ends. RocksDB checks it, because it would otherwise pass all tombstones behind it to find one more key. */
+    private final @Nullable Slice end;
 
     private final Function<RocksDBException, StateException> failure;
     private boolean isAtFirst = true;
     private byte[] key = {};
 
     private RocksCursor(
-            RocksIterator iterator,
+            RocksDB database,
+            ColumnFamilyHandle family,
+            ReadOptions common,
             boolean isReverse,
             byte @Nullable [] end,
             Function<RocksDBException, StateException> failure) {
-        this.iterator = iterator;
         this.isReverse = isReverse;
-        this.end = end;
+        this.options = new ReadOptions(common);
+        this.end = end == null ? null : new Slice(end, 0);
+        if (this.end != null && isReverse) {
+            options.setIterateLowerBound(this.end);
+        } else if (this.end != null) {
+            options.setIterateUpperBound(this.end);
+        }
+        this.iterator = database.newIterator(family, options);
         this.failure = failure;
     }
 
     static RocksCursor forward(
-            RocksIterator iterator,
+            RocksDB database,
+            ColumnFamilyHandle family,
+            ReadOptions common,
             byte @Nullable [] from,
             byte @Nullable [] to,
             Function<RocksDBException, StateException> failure) {
+        RocksCursor cursor = new RocksCursor(database, family, common, false, to, failure);
+        RocksIterator iterator = cursor.iterator;
         if (from == null) {
             iterator.seekToFirst();
         } else {
             iterator.seek(from);
         }
-        return new RocksCursor(iterator, false, to, failure);
+        return cursor;
     }
 
     static RocksCursor reverse(
-            RocksIterator iterator,
+            RocksDB database,
+            ColumnFamilyHandle family,
+            ReadOptions common,
             byte @Nullable [] from,
             byte @Nullable [] to,
             Function<RocksDBException, StateException> failure) {
+        RocksCursor cursor = new RocksCursor(database, family, common, true, from, failure);
+        RocksIterator iterator = cursor.iterator;
         if (to == null) {
             iterator.seekToLast();
         } else {
@@ -60,7 +82,7 @@ final class RocksCursor implements StateCursor {
                 iterator.prev();
             }
         }
-        return new RocksCursor(iterator, true, from, failure);
+        return cursor;
     }
 
     @Override
@@ -75,11 +97,7 @@ final class RocksCursor implements StateCursor {
             return false;
         }
         key = iterator.key();
-        if (end == null) {
-            return true;
-        }
-        int order = Arrays.compareUnsigned(key, end);
-        return isReverse ? order >= 0 : order < 0;
+        return true;
     }
 
     private void advance() {
@@ -112,5 +130,9 @@ final class RocksCursor implements StateCursor {
     @Override
     public void close() {
         iterator.close();
+        options.close();
+        if (end != null) {
+            end.close();
+        }
     }
 }

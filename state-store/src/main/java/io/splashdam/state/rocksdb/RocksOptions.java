@@ -39,6 +39,12 @@ final class RocksOptions implements AutoCloseable {
     /** The small filter passes most keys when a memtable is full. With this one, deduplicating by 100 days of ids takes 14 % less CPU time. */
     private static final double LARGE_MEMTABLE_BLOOM_RATIO = 0.02;
 
+    /**
+     * Keys in a random order make each compaction of level 0 rewrite a store of up to 256 MB as a whole. With RocksDB's 4 files, that is most of
+     * the work for a few million keys. A lookup passes a further file by its filter. See "Timers" in docs/internals/performance-notes.md.
+     */
+    private static final int LARGE_LEVEL_0_FILES = 10;
+
     private static final int BLOCK_BYTES = 8 * 1024;
     private static final int ALL_FILES = -1;
     private static final int MIN_OPEN_FILES = 32;
@@ -124,15 +130,22 @@ final class RocksOptions implements AutoCloseable {
         read.setTotalOrderSeek(true);
     }
 
-    /** Gives the next memtables of a store a filter that suits a full memtable, unless the application has set its options. */
-    void enlargeFilter(RocksDB open, ColumnFamilyHandle family) throws RocksDBException {
-        if (!tuned.containsKey(new String(family.getName(), StandardCharsets.UTF_8))) {
-            open.setOptions(
-                    family,
-                    MutableColumnFamilyOptions.builder()
-                            .setMemtablePrefixBloomSizeRatio(LARGE_MEMTABLE_BLOOM_RATIO)
-                            .build());
+    /**
+     * Gives the next memtables of a store a filter that suits a full memtable, unless the application has set its options.
+     *
+     * @param isKeyValue true to also compact less often. The keys of other stores begin with a time, and ranges of them are read
+     */
+    void adaptToLargeStore(RocksDB open, ColumnFamilyHandle family, boolean isKeyValue) throws RocksDBException {
+        if (tuned.containsKey(new String(family.getName(), StandardCharsets.UTF_8))) {
+            return;
         }
+        var changed = MutableColumnFamilyOptions.builder().setMemtablePrefixBloomSizeRatio(LARGE_MEMTABLE_BLOOM_RATIO);
+        if (isKeyValue) {
+            changed.setLevel0FileNumCompactionTrigger(LARGE_LEVEL_0_FILES)
+                    .setLevel0SlowdownWritesTrigger(3 * LARGE_LEVEL_0_FILES)
+                    .setLevel0StopWritesTrigger(4 * LARGE_LEVEL_0_FILES);
+        }
+        open.setOptions(family, changed.build());
     }
 
     /** Returns the options of a column family. */

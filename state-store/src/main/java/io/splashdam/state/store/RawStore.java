@@ -147,7 +147,8 @@ public final class RawStore {
 
     /**
      * Lets the cache of an empty key-value store keep all entries, as long as it can grow. No key then needs a lookup in the backend, and
-     * only a flush writes the entries. This suits entries that are read again and then deleted, like timers.
+     * only a flush writes the entries. This suits entries that are read again and then deleted, like timers. Even if it
+     * is not empty, the store is then written only when it is full itself, and {@linkplain #needsNoTombstone saves tombstones}.
      */
     public void keepCacheComplete() {
         writeBack.keepCacheComplete();
@@ -156,6 +157,11 @@ public final class RawStore {
     /** Returns true while the cache {@linkplain #keepCacheComplete has all entries}. */
     public boolean isCacheComplete() {
         return cache.isComplete();
+    }
+
+    /** Returns true if a changed slot is known to have had no value at the last commit. Only for a store that has called {@link #keepCacheComplete}. */
+    public boolean needsNoTombstone(int slot) {
+        return writeBack.hasShortLivedEntries() && cache.committedLength(slot) == StoreCache.ABSENT;
     }
 
     /** Returns the time by which the entries expire. */
@@ -328,6 +334,11 @@ public final class RawStore {
     public void readAhead(byte[] bytes, int[] at, int[] lengths, int from, int to) {
         cache.expect(bytes, at, lengths, from, from + Math.min(to - from, readAheadLimit()));
         load();
+    }
+
+    /** Does what {@link #readAhead} does for keys that are all written next, and so need no lookup in the backend. */
+    public void expectWrites(byte[] bytes, int[] at, int[] lengths, int count) {
+        cache.expect(bytes, at, lengths, 0, count);
     }
 
     /** Returns how many entries may be read ahead at a time. More could exceed the limit of the entries on the heap. */

@@ -193,8 +193,17 @@ public final class StateStores implements AutoCloseable {
         });
         committedMs = nowMs;
         if (!full.isEmpty() && !hasUncommitted() && !full.stream().allMatch(WriteBack::avoidWrite)) {
-            write(nowMs);
+            write(stores.stream().filter(store -> !mayStayUnwritten(store)).toList(), nowMs);
         }
+    }
+
+    /** Returns true if a store need not be written with another one that is full. Its changelog lets it catch up after a crash. */
+    private boolean mayStayUnwritten(RawStore store) {
+        return store.writeBack().hasShortLivedEntries() && !store.writeBack().needsWrite() && haveOwnChangelogs();
+    }
+
+    private boolean haveOwnChangelogs() {
+        return stores.stream().allMatch(each -> each.spec().hasOwnChangelog());
     }
 
     /** Returns the size on the heap of the entries that {@link #write} would write. */
@@ -212,17 +221,22 @@ public final class StateStores implements AutoCloseable {
      * stores regularly. Must be called directly after a commit.
      */
     public void write(long nowMs) {
+        write(stores, nowMs);
+    }
+
+    private void write(List<RawStore> written, long nowMs) {
         StateWrite write = backend.write();
         Map<Boolean, List<RawStore>> byKind =
-                stores.stream().collect(Collectors.partitioningBy(this::mayPrecedePosition));
+                written.stream().collect(Collectors.partitioningBy(this::mayPrecedePosition));
         for (RawStore store : byKind.getOrDefault(true, List.of())) {
             // RocksDB can flush between two parts. A restore must then notice a changelog that has lost their records.
             write.writeUpTo(indexOf(store.name()), Objects.requireNonNull(positions.get(store.name())));
             store.writeBack().writeTo(write, true);
         }
         byKind.getOrDefault(false, List.of()).forEach(store -> store.writeBack().writeTo(write, false));
-        for (int i = 0; i < stores.size(); i++) {
-            Long moved = positions.get(stores.get(i).name());
+        for (RawStore store : written) {
+            int i = indexOf(store.name());
+            Long moved = positions.get(store.name());
             if (moved != null) {
                 write.position(i, moved, nowMs);
             } else if (backend.position(i) != StateBackend.NO_POSITION
@@ -231,8 +245,10 @@ public final class StateStores implements AutoCloseable {
             }
         }
         write.apply();
-        positions.clear();
-        writeBacks.forEach(WriteBack::onWritten);
+        for (RawStore store : written) {
+            positions.remove(store.name());
+            store.writeBack().onWritten();
+        }
         exceedCaches = stores.stream().anyMatch(RawStore::exceedsCache);
         if (hasExternal() && !hasUncommitted()) {
             externals.values().forEach(ExternalStore::flush);
@@ -247,7 +263,7 @@ public final class StateStores implements AutoCloseable {
         return store.spec().shape().kind() == StoreShape.Kind.KEY_VALUE
                 && positions.containsKey(store.name())
                 && position(store.name()) != StateBackend.NO_POSITION
-                && stores.stream().allMatch(each -> each.spec().hasOwnChangelog());
+                && haveOwnChangelogs();
     }
 
     /**

@@ -30,6 +30,7 @@ final class WriteBack {
     private final StoreSegments storeSegments;
     private final @Nullable VersionChanges versionChanges;
     private final @Nullable ExternalStore external;
+    private boolean hasShortLivedEntries;
 
     WriteBack(
             RawStore store,
@@ -207,6 +208,9 @@ final class WriteBack {
             dropDeletedOrGrow();
         }
         if (needsWrite()) {
+            if (cache.isComplete()) {
+                limit.shrink();
+            }
             cache.setComplete(false);
             objects.clear();
             cache.trim(limit.bytes());
@@ -215,10 +219,16 @@ final class WriteBack {
 
     /** Implements {@link RawStore#keepCacheComplete}. */
     void keepCacheComplete() {
+        hasShortLivedEntries = true;
         written.read();
         if (!written.mayContain(0)) {
             cache.setComplete(true);
         }
+    }
+
+    /** Returns true after {@link #keepCacheComplete}, also if the cache is not complete. */
+    boolean hasShortLivedEntries() {
+        return hasShortLivedEntries;
     }
 
     boolean hasUncommitted() {

@@ -206,6 +206,61 @@ class GrowingCacheTest {
         assertThat(backend.range(0, null, null).next()).isFalse();
     }
 
+    @Test
+    void aCacheThatCannotStayCompleteReturnsWhatItHasBorrowed() {
+        StateStores stores = open(growing);
+        RawStore store = stores.store("s");
+        store.keepCacheComplete();
+        long peakBytes = 0;
+
+        for (int key = 0; key < 40 * OWN_ENTRIES; key++) {
+            store.putNew(ByteBuffer.allocate(4).putInt(key).array(), new byte[8]);
+            commitIfFull(stores);
+            peakBytes = Math.max(peakBytes, store.isCacheComplete() ? 0 : store.cacheBytes());
+        }
+
+        assertThat(peakBytes).isBetween(1L, 8L * OWN_BYTES + ENTRY_BYTES);
+    }
+
+    @Test
+    void aCompleteCacheIsNotWrittenWithAnotherStoreThatIsFull() {
+        List<StoreSpec> specs =
+                List.of(new StoreSpec("s", ValueLayout.PLAIN, true), new StoreSpec("timers", ValueLayout.PLAIN, true));
+        MemoryBackend backend = new MemoryBackend(2);
+        StateStores stores = new StateStores(specs, backend, 2 * OWN_BYTES);
+        stores.store("timers").keepCacheComplete();
+        stores.store("timers").put(new byte[1], new byte[8]);
+        stores.commit(Map.of("timers", 1L));
+
+        update(stores, 3 * OWN_ENTRIES, 1);
+        assertThat(stores.position("s")).isPositive();
+        assertThat(stores.position("timers")).isEqualTo(StateBackend.NO_POSITION);
+        assertThat(backend.get(1, new byte[1], 0, 1)).isNull();
+
+        stores.commit(Map.of("s", offset));
+        stores.write();
+        assertThat(stores.position("timers")).isEqualTo(1);
+        assertThat(backend.get(1, new byte[1], 0, 1)).hasSize(8);
+    }
+
+    @Test
+    void anEntryWithinOneCommitNeedsNoTombstoneAfterTheCacheHasOverflowed() {
+        StateStores stores = open(CacheSize.fixed(OWN_BYTES));
+        RawStore store = stores.store("s");
+        store.keepCacheComplete();
+        update(stores, 3 * OWN_ENTRIES, 1);
+        assertThat(store.isCacheComplete()).isFalse();
+        byte[] written = new byte[4];
+        byte[] brief = new byte[1];
+
+        store.putNew(brief, new byte[8]);
+        store.delete(brief);
+        store.delete(written);
+
+        assertThat(store.needsNoTombstone(store.slot(brief, 0, 1))).isTrue();
+        assertThat(store.needsNoTombstone(store.slot(written, 0, 4))).isFalse();
+    }
+
     private static StateStores open(CacheSize size) {
         return open(size, new MemoryBackend(1));
     }

@@ -216,12 +216,12 @@ class SeparateApplicationsIT {
         startWriter().close();
         try (var producer = new KafkaProducer<>(
                 Map.<String, Object>of("bootstrap.servers", shop.bootstrap), TEXT.serializer(), TEXT.serializer())) {
-            producer.send(new ProducerRecord<>(writer + "-store-definitions", "@format", "7"))
+            producer.send(new ProducerRecord<>(writer + "-store-definitions", "@format", "8"))
                     .get();
         }
 
         assertThatThrownBy(() -> startCopy(Map.of("upstream.applications", writer)))
-                .hasMessageContainingAll(writer + "-store-definitions", "format version 7");
+                .hasMessageContainingAll(writer + "-store-definitions", "format version 8");
     }
 
     @Test

@@ -10,7 +10,7 @@ public enum FormatVersion {
     SAVEPOINT(1, 4, "or another savepoint"),
     STATE_DIRECTORY(1, 1, "or another state.dir"),
     /** Covers the internal topics and the offsets of an application or pipeline, and the positions of its connectors. */
-    APPLICATION(2, 6, "or another id for the application or pipeline"),
+    APPLICATION(2, 7, "or another id for the application or pipeline"),
     HANDLED_DEAD_LETTERS(1, 1, "for example in the console of an updated node");
 
     /** The key of the entry that holds the version, in containers that consist of entries. */

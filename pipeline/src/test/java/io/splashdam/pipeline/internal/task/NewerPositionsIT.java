@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 
 /** A task reads its positions before it opens its source or sink. */
 class NewerPositionsIT {
-    private static final String[] REFUSAL = {"format version 7", "reads up to 6", "use the newer version"};
+    private static final String[] REFUSAL = {"format version 8", "reads up to 7", "use the newer version"};
 
     private final Splashdam broker = Splashdam.inMemory();
     private final LogClient log = Embedded.on(broker).unwrap(LogClient.class);
@@ -38,7 +38,7 @@ class NewerPositionsIT {
         var records = new PipelineRecords(log, "app");
         records.create();
         try (var producer = new KafkaProducer<>(client, new StringSerializer(), new StringSerializer())) {
-            producer.send(new ProducerRecord<>(records.topic(), RecordType.PROGRESS, "@format", "7"))
+            producer.send(new ProducerRecord<>(records.topic(), RecordType.PROGRESS, "@format", "8"))
                     .get();
         }
 
@@ -50,7 +50,7 @@ class NewerPositionsIT {
     void sinkRefusesThem() throws Exception {
         broker.client().createTopic("orders", 1, Map.of());
         var offset =
-                new OffsetAndMetadata(0, CommitMetadata.NONE.with("@format", 7).encode());
+                new OffsetAndMetadata(0, CommitMetadata.NONE.with("@format", 8).encode());
         try (Admin admin = Admin.create(client)) {
             admin.alterConsumerGroupOffsets("app-out", Map.of(new TopicPartition("orders", 0), offset))
                     .all()

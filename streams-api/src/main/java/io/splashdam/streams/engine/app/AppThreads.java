@@ -467,7 +467,8 @@ public final class AppThreads {
 
     /** Starts to flush the stores periodically, and to delete unused ones. Only the first call has an effect. */
     void startFlushes(BooleanSupplier isRunning) {
-        localState.startFlushes(topology, threads, globals, isInGroup(), isRunning);
+        localState.startFlushes(
+                topology, threads, globals, isInGroup(), context.applicationClock()::isBounded, isRunning);
     }
 
     /** Signals all threads to commit and stop. Thread-safe. */

@@ -83,12 +83,13 @@ final class LocalState {
             List<StreamThread> threads,
             @Nullable GlobalStores globals,
             boolean isInGroup,
+            BooleanSupplier isBounded,
             BooleanSupplier isRunning) {
         if (storeFlushes != null) {
             return;
         }
         StoreFlushes flushes =
-                new StoreFlushes(config.applicationId(), threads, config.number("state.flush.interval.ms"));
+                new StoreFlushes(config.applicationId(), threads, config.number("state.flush.interval.ms"), isBounded);
         if (globals != null) {
             flushes.alsoFlush(globals);
         }

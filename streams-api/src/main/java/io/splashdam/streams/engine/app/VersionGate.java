@@ -7,6 +7,7 @@ import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.Profile;
 import io.splashdam.streams.engine.topology.SubTopology;
+import io.splashdam.streams.engine.watermark.OperatorTimes;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashSet;
@@ -29,7 +30,7 @@ public final class VersionGate {
     private final String applicationId;
     private final LogClient logClient;
 
-    /** Instances without a digest cannot take over a task whose timers have format 5. */
+    /** Instances without a digest cannot take over a task with timers. */
     private final boolean hasTimers;
 
     private final Set<String> forbiddenGroups = new HashSet<>();
@@ -79,7 +80,9 @@ public final class VersionGate {
         Stream<String> stores = stage.stores().stream()
                 .map(store -> "stores " + store.storedName() + " "
                         + store.shape().kind() + " " + store.shape().retentionMs());
-        return Stream.of(inputs, outputs, stores)
+        Stream<String> formats =
+                stage.hasTimers() ? Stream.of("timers of format " + OperatorTimes.FORMAT_OF_TIMERS) : Stream.empty();
+        return Stream.of(inputs, outputs, stores, formats)
                 .flatMap(each -> each)
                 .distinct()
                 .sorted()

@@ -86,8 +86,8 @@ final class DslTimers<K, V> {
 
     KStream<K, V> silentFor(Duration duration) {
         Config config = inOrder("silentFor");
-        var function = new Silence(durationMs(duration, "duration"));
-        add(input, config, input.valueSerde(), context -> function);
+        long durationMs = durationMs(duration, "duration");
+        add(input, config, input.valueSerde(), context -> new Silence(durationMs, context, config));
         return results(input.valueSerde());
     }
 

@@ -2,7 +2,8 @@ package io.splashdam.streams.engine.localstate;
 
 /**
  * Decides when stores are flushed to disk, so that few changes have to be replayed after a crash. A flush is due after
- * an interval, when many changes have accumulated, or when the changes have stopped. Has no side effects; called
+ * an interval, when many changes have accumulated, or when the changes have stopped. A bounded run ignores the number of changes, because it
+ * should end early, and no live input waits for its recovery. Has no side effects; called
  * about once a second by one thread.
  */
 public final class FlushSchedule {
@@ -36,11 +37,14 @@ public final class FlushSchedule {
      * Returns true if the stores should be flushed now.
      *
      * @param changes the number of changes that would have to be replayed after a crash now
+     * @param isBounded true in a bounded run
      */
-    public boolean isDue(long nowMs, long changes) {
+    public boolean isDue(long nowMs, long changes, boolean isBounded) {
         boolean isQuiet = changes == seen && changes > FEW_CHANGES;
-        long waitMs = changes >= SOME_CHANGES ? Math.min(intervalMs, SOME_CHANGES_INTERVAL_MS) : intervalMs;
-        boolean isDue = isQuiet || changes >= MANY_CHANGES || (changes > 0 && nowMs - flushedMs >= waitMs);
+        long waitMs =
+                changes >= SOME_CHANGES && !isBounded ? Math.min(intervalMs, SOME_CHANGES_INTERVAL_MS) : intervalMs;
+        boolean areMany = changes >= MANY_CHANGES && !isBounded;
+        boolean isDue = isQuiet || areMany || (changes > 0 && nowMs - flushedMs >= waitMs);
         seen = isDue ? 0 : changes;
         // The second condition is true if the clock has been set back.
         if (isDue || nowMs < flushedMs) {

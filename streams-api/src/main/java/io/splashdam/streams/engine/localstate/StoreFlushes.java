@@ -15,6 +15,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,9 +33,11 @@ public final class StoreFlushes implements AutoCloseable {
     // Used only by flushWhatIsDue, whose runs do not overlap.
     private final Map<StreamThread, FlushSchedule> schedules = new HashMap<>();
     private final long intervalMs;
+    private final BooleanSupplier isBounded;
     private final ScheduledExecutorService timer;
 
-    public StoreFlushes(String applicationId, List<StreamThread> threads, long intervalMs) {
+    public StoreFlushes(String applicationId, List<StreamThread> threads, long intervalMs, BooleanSupplier isBounded) {
+        this.isBounded = isBounded;
         this.applicationId = applicationId;
         this.intervalMs = intervalMs;
         this.threads = threads;
@@ -79,7 +82,7 @@ public final class StoreFlushes implements AutoCloseable {
         for (StreamThread thread : threads) {
             FlushSchedule schedule =
                     schedules.computeIfAbsent(thread, any -> new FlushSchedule(intervalMs, clock.millis()));
-            if (schedule.isDue(clock.millis(), thread.unflushedChanges())) {
+            if (schedule.isDue(clock.millis(), thread.unflushedChanges(), isBounded.getAsBoolean())) {
                 thread.flushStores(flush -> timer.execute(() -> runAndLogFailure(flush)));
             }
         }

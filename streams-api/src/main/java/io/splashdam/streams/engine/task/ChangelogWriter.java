@@ -25,7 +25,7 @@ record ChangelogWriter(int partition, Map<String, Outputs.TopicOutput> changelog
 
     /**
      * Appends all changes since the last commit to the changelogs: the last value of each key, or every version in a
-     * versioned store. A window, a session or an entry of a complete cache that has been added and deleted since then needs no record. Returns the number of changes, also of stores without a changelog, which need a flush too.
+     * versioned store. A window, a session or an entry of a store of timers that has been added and deleted since then needs no record. Returns the number of changes, also of stores without a changelog, which need a flush too.
      *
      * @param latestMs the time of the latest record or punctuation, which may not have changed any store. Changes without
      *     a timestamp get this time, unless it is so far in the future that a broker may reject it.
@@ -66,7 +66,7 @@ record ChangelogWriter(int partition, Map<String, Outputs.TopicOutput> changelog
         ByteBuffer view = ByteBuffer.wrap(arena);
 
         // The length of the changelog numbers the duplicates.
-        boolean maySkip = (store.spec().shape().kind().suffixBytes() > 0 || store.isCacheComplete())
+        boolean maySkip = store.spec().shape().kind().suffixBytes() > 0
                 && !store.spec().shape().retainsDuplicates();
         for (int i = 0; i < store.dirtyCount(); i++) {
             int slot = store.dirtySlot(i);
@@ -75,7 +75,7 @@ record ChangelogWriter(int partition, Map<String, Outputs.TopicOutput> changelog
             int keyAt = store.keyAt(slot) + keyPrefixBytes;
             int keyLength = store.keyLength(slot) - keyPrefixBytes;
 
-            if (maySkip && valueLength < 0 && !store.wasPresent(slot)) {
+            if (valueLength < 0 && (maySkip ? !store.wasPresent(slot) : store.needsNoTombstone(slot))) {
                 continue;
             }
             int valueAt = store.valueAt(slot) + prefixBytes;

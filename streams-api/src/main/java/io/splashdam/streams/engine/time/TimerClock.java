@@ -9,7 +9,7 @@ import io.splashdam.streams.engine.watermark.WatermarkInput;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
+import java.util.function.LongPredicate;
 import java.util.function.LongUnaryOperator;
 import java.util.function.ToLongFunction;
 
@@ -48,7 +48,7 @@ public final class TimerClock {
     private final ReadingTime reading;
     private final OlderBatch older;
     private final PendingTime time = new PendingTime();
-    private LongSupplier nextEffectMs = () -> NEVER;
+    private LongPredicate hasEffectAt = any -> false;
 
     private String task = "";
     private TimerInputs inputs = TimerInputs.NONE;
@@ -101,13 +101,13 @@ public final class TimerClock {
     /**
      * Connects the operator.
      *
-     * @param firstDueMs returns the least event time at which the operator has something to do. An idle operator commits nothing before that
+     * @param isDueAt returns true if the operator has something to do at an event time. An idle operator commits nothing before that
      * @param refutingNode see {@link TimerInputs#of}
      * @param store identifies the operator among the committed times
      * @param partition the number of its task
      */
-    public void connect(LongSupplier firstDueMs, String refutingNode, OperatorTimes kept, String store, int partition) {
-        nextEffectMs = firstDueMs;
+    public void connect(LongPredicate isDueAt, String refutingNode, OperatorTimes kept, String store, int partition) {
+        hasEffectAt = isDueAt;
         task = String.valueOf(partition);
         kept.declareTimers();
         inputs = findInputs.apply(refutingNode);
@@ -323,7 +323,7 @@ public final class TimerClock {
             return WatermarkInput.NONE;
         }
         long timeMs = nowMs - applied.lagMs() - waitMs;
-        return timeMs >= nextEffectMs.getAsLong() ? timeMs : WatermarkInput.NONE;
+        return hasEffectAt.test(timeMs) ? timeMs : WatermarkInput.NONE;
     }
 
     private void followBacklog(long nowMs, long nextRound, LongUnaryOperator lowerBoundMs) {

@@ -44,16 +44,19 @@ final class DueQueue {
     /** All entries before {@link #unloaded}. */
     private final SortedEntries loaded = new SortedEntries();
 
-    /** The loaded entries of timers that the store does not have yet. A timer that moves or fires before the next commit never reaches it. */
+    /** The entries of timers that the store does not have yet. A timer that moves or fires before the next commit never reaches it. */
     private final SortedEntries unstored = new SortedEntries();
 
-    /** The entries of timers that have left {@link #loaded}, but not yet the store. */
+    /** The entries of timers that have left the queue, but not yet the store. */
     private final List<byte[]> undeleted = new ArrayList<>();
 
     private final ExpectedEntries expected = new ExpectedEntries();
 
     /** Null if all entries are loaded. */
     private byte @Nullable [] unloaded;
+
+    /** The number of records. It is negative until all entries have been loaded at the same time. */
+    private long recordCount = Long.MIN_VALUE / 2;
 
     // The ordinal is part of the format.
     @SuppressWarnings("EnumOrdinal")
@@ -105,10 +108,8 @@ final class DueQueue {
     /** Adds an entry that the queue does not have. */
     void put(byte[] entry, byte[] value) {
         store.putNew(entry, value);
-        if (isLoaded(entry)) {
-            loaded.add(entry);
-            limitLoaded();
-        }
+        recordCount += isTimer(entry) ? 0 : 1;
+        load(entry);
     }
 
     /** Moves the entry for the first timer of a key. {@link #NEVER} stands for no timer. */
@@ -128,26 +129,23 @@ final class DueQueue {
     }
 
     private void deleteTimer(byte[] entry) {
-        if (!loaded.remove(entry)) {
-            store.delete(entry);
-        } else if (!unstored.remove(entry)) {
+        loaded.remove(entry);
+        if (!unstored.remove(entry)) {
             undeleted.add(entry);
         }
     }
 
     private void addTimer(byte[] entry) {
-        if (isLoaded(entry)) {
-            loaded.add(entry);
-            unstored.add(entry);
-            limitLoaded();
-        } else {
-            store.putNew(entry, NO_VALUE);
-        }
+        unstored.add(entry);
+        load(entry);
     }
 
-    private void limitLoaded() {
+    /** Keeps a new entry on the heap if it belongs to the first ones. */
+    private void load(byte[] entry) {
+        if (isLoaded(entry)) {
+            loaded.add(entry);
+        }
         if (loaded.size() > MAX_LOADED_ENTRIES && !store.isCacheComplete()) {
-            storeAll();
             while (loaded.size() > MAX_LOADED_ENTRIES - PAGE_ENTRIES) {
                 unloaded = loaded.removeLast();
             }
@@ -158,7 +156,7 @@ final class DueQueue {
         return unloaded == null || Arrays.compareUnsigned(entry, unloaded) < 0;
     }
 
-    /** Must be called before the changelog of the store is written. A timer may have returned to a deleted entry, so deletions come first. */
+    /** Must be called before the changelog of the store is written, and before a range is read. A timer may have returned to a deleted entry, so deletions come first. */
     void storeAll() {
         change(undeleted, store::delete);
         undeleted.clear();
@@ -171,10 +169,7 @@ final class DueQueue {
     private void change(List<byte[]> entries, Consumer<byte[]> change) {
         for (int from = 0; from < entries.size(); from += ExpectedEntries.MAX_COUNT) {
             List<byte[]> next = entries.subList(from, Math.min(entries.size(), from + ExpectedEntries.MAX_COUNT));
-            // Otherwise the backend would be asked for values that are not needed.
-            if (store.isCacheComplete()) {
-                expected.readAhead(next, 0, store);
-            }
+            expected.expectWrites(next, store);
             next.forEach(change);
         }
     }
@@ -187,14 +182,21 @@ final class DueQueue {
     void delete(byte[] entry) {
         store.delete(entry);
         loaded.remove(entry);
+        recordCount -= isTimer(entry) ? 0 : 1;
     }
 
     /** Returns the first entry, or null if there is none. */
     byte @Nullable [] first() {
-        while (loaded.size() == 0 && unloaded != null) {
+        return firstUpTo(NEVER);
+    }
+
+    /** Returns the first entry, unless it is after a time. It loads no later page, because most of those timers may move before they are due. */
+    byte @Nullable [] firstUpTo(long timeMs) {
+        while (loaded.size() == 0 && unloaded != null && startMs(unloaded) <= timeMs) {
             loadPage(unloaded);
         }
-        return loaded.first();
+        byte[] first = loaded.first();
+        return first != null && timeMs(first) <= timeMs ? first : null;
     }
 
     /** Returns the time of the first entry, or {@link #NEVER}. */
@@ -205,7 +207,7 @@ final class DueQueue {
 
     /** Returns at most so many of the first entries, as far as they are before a time. */
     List<byte[]> head(int maxCount, long beforeMs) {
-        while (loaded.size() < maxCount && unloaded != null) {
+        while (loaded.size() < maxCount && unloaded != null && startMs(unloaded) < beforeMs) {
             loadPage(unloaded);
         }
         return loaded.head(maxCount, beforeMs);
@@ -222,12 +224,23 @@ final class DueQueue {
         return found;
     }
 
+    /** The first page has no start, so that a short queue is loaded before it grows. */
+    private static long startMs(byte[] page) {
+        return page.length < KEY_AT ? Long.MIN_VALUE : timeMs(page);
+    }
+
     private void loadPage(byte[] from) {
         unloaded = readPage(from, end, PAGE_ENTRIES, loaded::add);
+        if (unloaded == null && recordCount < 0) {
+            recordCount = loaded.head(Integer.MAX_VALUE, NEVER).stream()
+                    .filter(entry -> !isTimer(entry))
+                    .count();
+        }
     }
 
     /** Reads the first entries of a range from the store. Returns where the others begin, or null if there are none. */
     private byte @Nullable [] readPage(byte[] from, byte[] to, int maxCount, Consumer<byte[]> into) {
+        storeAll();
         byte[] endOfPage = Objects.requireNonNull(store.reader().endOfPage(from, to, maxCount));
         try (StateCursor cursor = store.range(from, endOfPage)) {
             for (int count = 0; cursor.next(); count++) {
@@ -243,6 +256,7 @@ final class DueQueue {
     /** Returns the last entry that passes a test, or null. */
     byte @Nullable [] last(Predicate<byte[]> isCounted) {
         if (unloaded != null) {
+            storeAll();
             try (StateCursor cursor = store.reverseRange(unloaded, end)) {
                 while (cursor.next()) {
                     if (isCounted.test(cursor.key())) {
@@ -252,6 +266,11 @@ final class DueQueue {
             }
         }
         return loaded.findLast(isCounted);
+    }
+
+    /** Returns the time of the last record, or -1 if there is none. The search for it passes all later timers. */
+    long lastRecordMs() {
+        return recordCount == 0 ? -1 : lastMs(entry -> !isTimer(entry));
     }
 
     /** Returns the time of the last entry that passes a test, or -1 if there is none. */

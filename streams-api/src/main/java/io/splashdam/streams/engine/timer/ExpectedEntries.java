@@ -14,6 +14,17 @@ final class ExpectedEntries {
 
     /** @param keyAt where the key of the store begins in an entry */
     void readAhead(List<byte[]> entries, int keyAt, RawStore store) {
+        copy(entries, keyAt);
+        store.readAhead(bytes.array(), at, lengths, 0, entries.size());
+    }
+
+    /** Each of the entries must be put or deleted next. */
+    void expectWrites(List<byte[]> entries, RawStore store) {
+        copy(entries, 0);
+        store.expectWrites(bytes.array(), at, lengths, entries.size());
+    }
+
+    private void copy(List<byte[]> entries, int keyAt) {
         bytes.clear();
         for (int i = 0; i < entries.size(); i++) {
             byte[] entry = entries.get(i);
@@ -21,6 +32,5 @@ final class ExpectedEntries {
             lengths[i] = entry.length - keyAt;
             bytes.write(entry, keyAt, lengths[i]);
         }
-        store.readAhead(bytes.array(), at, lengths, 0, entries.size());
     }
 }

@@ -153,9 +153,18 @@ public final class KeyCall implements KeyContext<Object, Object, Object> {
 
     private void set(String name, Clock clock, Instant time, long earliestMs) {
         Objects.requireNonNull(name, "name cannot be null");
-        Instant limited = Objects.requireNonNull(time, "time cannot be null").isAfter(LAST_TIME) ? LAST_TIME : time;
-        long timeMs = limited.isBefore(Instant.EPOCH) ? earliestMs : Math.max(earliestMs, limited.toEpochMilli());
-        timers().set(new Timer(name, clock, Instant.ofEpochMilli(timeMs)));
+        timers().set(new Timer(name, clock, limit(Objects.requireNonNull(time, "time cannot be null"), earliestMs)));
+    }
+
+    private static Instant limit(Instant time, long earliestMs) {
+        Instant limited = time.isAfter(LAST_TIME) ? LAST_TIME : time;
+        return Instant.ofEpochMilli(
+                limited.isBefore(Instant.EPOCH) ? earliestMs : Math.max(earliestMs, limited.toEpochMilli()));
+    }
+
+    /** Sets an event-time timer that keeps a record, for a function that has no other timers. */
+    void setOnlyTimer(String name, Instant time, Waiting record) {
+        timers().setOnly(new Timer(name, Clock.EVENT_TIME, limit(time, row.timestampMs()), record));
     }
 
     /** Sets an event-time timer that keeps a record. */

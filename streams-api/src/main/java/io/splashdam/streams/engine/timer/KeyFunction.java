@@ -23,6 +23,11 @@ public interface KeyFunction {
         return true;
     }
 
+    /** Returns false if the function keeps everything in its timers, so that the states need not be read ahead. */
+    default boolean hasState() {
+        return true;
+    }
+
     /** Returns true if a timer is known to stand for a result. */
     default boolean hasResult(Timer timer) {
         return false;

@@ -24,23 +24,26 @@ final class KeyStores {
 
     private final RawStore states;
     private final RawStore timers;
+    /** The stores that most calls of the function read. */
+    private final List<RawStore> readStores;
+
     private final Codec<?> stateCodec;
     private final ByteSink buffer = new ByteSink(256);
     private final ExpectedEntries expected = new ExpectedEntries();
 
-    KeyStores(OperatorContext context, TimerOperator.Config config) {
+    KeyStores(OperatorContext context, TimerOperator.Config config, boolean hasStates) {
         this.states = context.store(config.stateStore());
         this.timers = context.store(config.timerStore());
+        this.readStores = hasStates ? List.of(states, timers) : List.of(timers);
         this.keys = context.storeKeyCodec(config.stateStore());
         this.stateCodec = context.storeValueCodec(config.stateStore());
-        this.byEventTime = new DueQueue(context.store(config.queueStore()), Clock.EVENT_TIME);
-        this.byWallClock = new DueQueue(context.store(config.queueStore()), Clock.WALL_CLOCK);
-        this.further = new FurtherTimers(context.store(config.queueStore()), this::queue);
+        RawStore queues = context.store(config.queueStore());
+        List.of(states, timers, queues).forEach(RawStore::keepCacheComplete);
+        this.byEventTime = new DueQueue(queues, Clock.EVENT_TIME);
+        this.byWallClock = new DueQueue(queues, Clock.WALL_CLOCK);
+        this.further = new FurtherTimers(queues, this::queue);
         this.records =
                 new QueuedRecords(byEventTime, config.queueStore(), keys, context.storeValueCodec(config.queueStore()));
-        for (String name : List.of(config.stateStore(), config.timerStore(), config.queueStore())) {
-            context.store(name).keepCacheComplete();
-        }
         context.progress().beforeChangelogs(byEventTime::storeAll);
         context.progress().beforeChangelogs(byWallClock::storeAll);
     }
@@ -50,15 +53,13 @@ final class KeyStores {
     }
 
     void readAhead(NextKeys next) {
-        next.load(states, keys);
-        next.load(timers, keys);
+        readStores.forEach(store -> next.load(store, keys));
     }
 
     /** Loads the keys of the first entries that wait for event time, as far as they are before a time. */
     void readAhead(long beforeMs) {
         List<byte[]> entries = byEventTime.head(ExpectedEntries.MAX_COUNT, beforeMs);
-        expected.readAhead(entries, DueQueue.KEY_AT, states);
-        expected.readAhead(entries, DueQueue.KEY_AT, timers);
+        readStores.forEach(store -> expected.readAhead(entries, DueQueue.KEY_AT, store));
     }
 
     /** Returns a loaded slot, which is valid until the next commit. */

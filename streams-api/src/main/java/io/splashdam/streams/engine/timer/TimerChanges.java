@@ -103,6 +103,13 @@ final class TimerChanges {
         }
     }
 
+    /** Replaces the only timer of the key. It is listed whatever its size, because no change of another timer will write it again. */
+    void setOnly(Timer timer) {
+        listed.clear();
+        listed.add(timer);
+        isChanged = true;
+    }
+
     private boolean hasRoomFor(Timer timer) {
         long bytes = timer.recordBytes();
         for (int i = 0; i < listed.size(); i++) {

@@ -53,6 +53,8 @@ public final class TimerOperator implements Operator {
     private final TimerClock timerClock;
 
     private final ByteSink buffer = new ByteSink(256);
+    private final SeparateCall<Row> processing = new SeparateCall<>(this::processRecord);
+    private final SeparateCall<byte[]> releasing = new SeparateCall<>(this::releaseFirst);
 
     private long streamTimeMs = TaskProgress.NONE;
 
@@ -109,7 +111,7 @@ public final class TimerOperator implements Operator {
         this.context = context;
         this.config = config;
         this.function = function;
-        this.stores = new KeyStores(context, config);
+        this.stores = new KeyStores(context, config, function.hasState());
         this.output = context.output();
         this.progress = context.progress();
         this.clock = context.clock();
@@ -121,7 +123,7 @@ public final class TimerOperator implements Operator {
         String stored = progress.storedName(config.stateStore());
         progress.operatorTimes().keepAside(stored + OperatorTimes.EMITTED, () -> calledUpToMs, this::noteCall);
         String refuting = Objects.requireNonNullElse(config.followers(), context.name());
-        timerClock.connect(this::nextEffectMs, refuting, progress.operatorTimes(), stored, context.partition());
+        timerClock.connect(this::hasEffectAt, refuting, progress.operatorTimes(), stored, context.partition());
         context.postponedSteps().onResume(this::runStep);
         // An earlier run may have left timers.
         wakeUpAt(progress.wallClockMs());
@@ -131,6 +133,10 @@ public final class TimerOperator implements Operator {
 
     @Override
     public void process(Row in) {
+        processing.accept(in);
+    }
+
+    private void processRecord(Row in) {
         if (in.key().isNull() || (in.value().isNull() && !config.acceptsNull())) {
             context.drops().addIncomplete(in);
             return;
@@ -215,17 +221,17 @@ public final class TimerOperator implements Operator {
         return streamTimeMs - config.graceMs();
     }
 
-    /** Returns the stream time at which the first entry is due. */
-    private long nextEffectMs() {
-        byte[] first = stores.byEventTime.first();
-        return first == null
-                ? DueQueue.NEVER
-                : DueQueue.timeMs(first) + config.graceMs() + (DueQueue.isTimer(first) ? 1 : 0);
+    /** Returns true if an entry is due at a stream time. */
+    private boolean hasEffectAt(long timeMs) {
+        long dueMs = timeMs - config.graceMs();
+        byte[] first = stores.byEventTime.firstUpTo(dueMs);
+        return first != null && (DueQueue.timeMs(first) < dueMs || !DueQueue.isTimer(first));
     }
 
     /** The results of a wall-clock timer have the time that is due, even if the queue is empty. */
     private long heldMs() {
-        return Math.min(stores.byEventTime.firstMs(), streamTimeMs < 0 ? HeldTimes.NOTHING : Math.max(0, dueMs()));
+        long dueMs = streamTimeMs < 0 ? HeldTimes.NOTHING : Math.max(0, dueMs());
+        return stores.byEventTime.firstUpTo(dueMs) instanceof byte[] first ? DueQueue.timeMs(first) : dueMs;
     }
 
     private void advanceTo(long timeMs) {
@@ -253,8 +259,8 @@ public final class TimerOperator implements Operator {
 
     /** Returns true if an entry is due. At the end of the input, it advances the time to the entries that are left. */
     private boolean hasDue() {
-        while (end != End.NONE && nextEffectMs() > streamTimeMs) {
-            long lastMs = end == End.RECORDS ? stores.byEventTime.lastMs(entry -> !DueQueue.isTimer(entry)) : -1;
+        while (end != End.NONE && !hasEffectAt(streamTimeMs)) {
+            long lastMs = end == End.RECORDS ? stores.byEventTime.lastRecordMs() : -1;
             if (lastMs < 0 && (end == End.RECORDS || !function.mayRepeatTimers())) {
                 end = End.TIMERS;
                 lastMs = function.mayRepeatTimers()
@@ -267,7 +273,7 @@ public final class TimerOperator implements Operator {
                 advanceTo(lastMs + config.graceMs() + 1);
             }
         }
-        return nextEffectMs() <= streamTimeMs && !timerClock.awaitsOlderRecords();
+        return hasEffectAt(streamTimeMs) && !timerClock.awaitsOlderRecords();
     }
 
     /** Passes the due entries, and leaves the rest to a postponed step if there are many. Returns true if there were any. */
@@ -285,7 +291,7 @@ public final class TimerOperator implements Operator {
             if (calls % ExpectedEntries.MAX_COUNT == CALLS_BEFORE_READ_AHEAD) {
                 stores.readAhead(dueMs() + 1);
             }
-            releaseFirst(Objects.requireNonNull(stores.byEventTime.first()));
+            releasing.accept(Objects.requireNonNull(stores.byEventTime.first()));
         }
         isReleasing = false;
         return true;

@@ -54,7 +54,8 @@ public final class OperatorTimes {
     /** The operators of one store whose times follow it to other tasks. A cogroup has one for each input. */
     private static final int MAX_MOVED_PER_STORE = 64;
 
-    private static final long FORMAT_OF_TIMERS = 5;
+    /** The format version that the offsets of tasks with timers name. */
+    public static final long FORMAT_OF_TIMERS = 7;
 
     private final Map<String, Time> times = new HashMap<>();
     private long[] checkedMs = {};
