@@ -40,6 +40,7 @@ public final class CacheLimit {
     private final long unwrittenBytes;
     private final @Nullable CachePool pool;
     private long wantedBytes;
+    private long loanBytes;
     private long found;
     private boolean isClosed;
     private int smallWritesLeft;
@@ -61,6 +62,18 @@ public final class CacheLimit {
         return pool == null
                 ? ownBytes
                 : (long) (ownBytes * pool.ownShare()) + Math.min(wantedBytes, pool.maxShareBytes());
+    }
+
+    /**
+     * Returns by how much the store may exceed its limits before it needs a commit. It is negative if the store has lent room to others.
+     * What a commit leaves on the heap does not depend on it.
+     */
+    public long loanBytes() {
+        return loanBytes;
+    }
+
+    public void setLoanBytes(long bytes) {
+        loanBytes = bytes;
     }
 
     public long unwrittenBytes() {
@@ -98,7 +111,7 @@ public final class CacheLimit {
             release();
         } else if (usedBytes > bytes()) {
             if (found * ENTRIES_PER_FOUND >= entries && pool.heap() == HeapState.FREE) {
-                borrow(pool, 2 * bytes());
+                borrow(pool, doubled(usedBytes));
                 // If the keys do not fit, large writes save little, and those of all tasks would form one pause.
                 if (usedBytes > bytes()) {
                     smallWritesLeft = SMALL_WRITES;
@@ -117,15 +130,20 @@ public final class CacheLimit {
         long maxBytes = unwrittenBytes();
         boolean mayFit = usedBytes <= ESTIMATE_TOLERANCE * passedShare * maxBytes;
         if (pool != null && mayFit && bytes() < maxBytes && pool.heap() == HeapState.FREE) {
-            borrow(pool, Math.min(maxBytes, 2 * bytes()));
+            borrow(pool, Math.min(maxBytes, doubled(usedBytes)));
         }
     }
 
     /** Doubles the limit, as far as the pool and the heap allow. */
-    public void grow() {
+    public void grow(long usedBytes) {
         if (pool != null && pool.heap() == HeapState.FREE) {
-            borrow(pool, 2 * bytes());
+            borrow(pool, doubled(usedBytes));
         }
+    }
+
+    /** After a {@linkplain #loanBytes loan}, the entries can have several times the size of the limit. */
+    private long doubled(long usedBytes) {
+        return 2 * bytes() * Math.max(1, Long.highestOneBit(usedBytes / Math.max(1, bytes())));
     }
 
     private void borrow(CachePool from, long totalBytes) {

@@ -119,6 +119,10 @@ public final class StateStores implements AutoCloseable {
         return false;
     }
 
+    List<WriteBack> writeBacks() {
+        return writeBacks;
+    }
+
     /** Returns true if the cache of a store has had to drop entries that the backend still has. */
     public boolean exceedCaches() {
         return exceedCaches;
@@ -192,9 +196,18 @@ public final class StateStores implements AutoCloseable {
             external.onCommitted(next == null ? external.position() : next, nowMs);
         });
         committedMs = nowMs;
-        if (!full.isEmpty() && !hasUncommitted() && !full.stream().allMatch(WriteBack::avoidWrite)) {
+        if (!full.isEmpty() && !hasUncommitted() && !avoidWrite(full)) {
             write(nowMs);
         }
+    }
+
+    /** Lets each store drop its obsolete entries, so that these are not written even if another store needs a write. */
+    private static boolean avoidWrite(List<WriteBack> full) {
+        boolean isAvoided = true;
+        for (WriteBack store : full) {
+            isAvoided &= store.avoidWrite();
+        }
+        return isAvoided;
     }
 
     /** Returns the size on the heap of the entries that {@link #write} would write. */

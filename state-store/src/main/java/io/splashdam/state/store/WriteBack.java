@@ -51,14 +51,43 @@ final class WriteBack {
     }
 
     boolean isFull() {
-        return cache.dirtyBytes() + versionBytes() > limit.uncommittedBytes() || needsWrite();
+        return excessBytes() > limit.loanBytes();
+    }
+
+    /** Returns by how much the entries exceed the nearest of their limits. It is negative if they exceed none. */
+    private long excessBytes() {
+        return Math.max(cache.dirtyBytes() + versionBytes() - limit.uncommittedBytes(), excessAfterCommitBytes());
     }
 
     /** Returns true if a commit alone does not make room. */
     boolean needsWrite() {
-        return cache.sizeBytes() + versionBytes() > limit.bytes()
-                || (cache.unwrittenBytes() > limit.unwrittenBytes()
-                        && (!cache.isComplete() || limit.wantsSmallWrites()));
+        return excessAfterCommitBytes() > 0;
+    }
+
+    private long excessAfterCommitBytes() {
+        long excessBytes = cache.sizeBytes() + versionBytes() - limit.bytes();
+        return cache.isComplete() && !limit.wantsSmallWrites()
+                ? excessBytes
+                : Math.max(excessBytes, cache.unwrittenBytes() - limit.unwrittenBytes());
+    }
+
+    /** Returns the room below all limits that neither entries nor their objects use. It is negative if a limit is exceeded. */
+    long freeBytes() {
+        return Math.min(-excessBytes(), limit.bytes() - store.cacheBytes());
+    }
+
+    /** Returns the room of the store while it is empty. */
+    long capacityBytes() {
+        return Math.min(limit.bytes(), limit.uncommittedBytes());
+    }
+
+    long sizeBytes() {
+        return cache.sizeBytes() + versionBytes();
+    }
+
+    /** See {@link CacheLimit#loanBytes}. */
+    void setLoanBytes(long bytes) {
+        limit.setLoanBytes(bytes);
     }
 
     /**
@@ -75,26 +104,28 @@ final class WriteBack {
         if (store.spec().shape().kind().suffixBytes() == 0 || external != null) {
             return false;
         }
-        if (!dropObsolete() && cache.unwrittenCount() > 0) {
+        dropObsolete();
+        if (needsWrite() && cache.unwrittenCount() > 0) {
             limit.onExpiring(cache.sizeBytes(), storeSegments.passedShareOfLife(lookup.timeMs(cache.unwrittenSlot(0))));
         }
         return !needsWrite();
     }
 
-    private boolean dropObsolete() {
+    private void dropObsolete() {
         long firstReadMs = storeSegments.firstReadableMs();
         IntPredicate isNeeded = slot -> {
             long timeMs = lookup.timeMs(slot);
             // A change must replace what the backend has, even if it is a deletion or has expired.
             return (cache.valueLength(slot) >= 0 && timeMs >= firstReadMs) || replacesWritten(slot);
         };
-        return retain(isNeeded, limit.maxRetainedBytes());
+        // After a loan, most entries can be obsolete although the others exceed the limit.
+        retain(isNeeded, Math.max(limit.maxRetainedBytes(), cache.sizeBytes() / 2));
     }
 
     private void dropDeletedOrGrow() {
         if (cache.sizeBytes() > limit.bytes()
                 && !retain(slot -> cache.valueLength(slot) >= 0 || replacesWritten(slot), limit.bytes() / 2)) {
-            limit.grow();
+            limit.grow(cache.sizeBytes());
         }
     }
 

@@ -1,6 +1,7 @@
 package io.splashdam.streams.engine.input;
 
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.state.store.CacheLoans;
 import io.splashdam.streams.engine.log.Fills;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.RecordSource;
@@ -63,6 +64,7 @@ public final class RecordDispatcher {
     private final Map<TopicPartition, RecordQueue> queues = new LinkedHashMap<>();
     private List<ConnectedTasks> groups = List.of();
     private List<Task> tasks = List.of();
+    private CacheLoans loans = new CacheLoans(List.of());
     private final List<Alignment> alignments = new ArrayList<>();
 
     /** The lanes for which records wait, by the first task that takes these records. As of the last {@link #prepareRead}. */
@@ -128,6 +130,8 @@ public final class RecordDispatcher {
             Collection<Map<Task, SubTopology>> connected, BiConsumer<ConnectedTasks, Map<Task, SubTopology>> setClock) {
         groups.forEach(waits::end);
         tasks = connected.stream().flatMap(group -> group.keySet().stream()).toList();
+        loans = new CacheLoans(
+                tasks.stream().map(Task::stores).filter(Objects::nonNull).toList());
         Map<Task, List<RecordQueue>> byTask =
                 queues.values().stream().collect(Collectors.groupingBy(RecordQueue::task));
         groups = connected.stream()
@@ -460,9 +464,9 @@ public final class RecordDispatcher {
         }
     }
 
-    /** Returns true if the stores of a task have reached their heap limit. */
+    /** Returns true if a store has reached its heap limit, and the other stores of the thread cannot lend it room. */
     public boolean areStoresFull() {
-        return SliceRunner.areStoresFull(tasks);
+        return loans.needCommit();
     }
 
     /** Returns the modifiable next offsets of the partitions that have advanced since the map was cleared. */

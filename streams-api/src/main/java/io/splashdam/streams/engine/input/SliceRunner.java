@@ -171,7 +171,7 @@ final class SliceRunner {
         }
     }
 
-    static boolean areStoresFull(Collection<Task> tasks) {
+    private static boolean areStoresFull(Collection<Task> tasks) {
         for (Task task : tasks) {
             if (task.isFull()) {
                 return true;

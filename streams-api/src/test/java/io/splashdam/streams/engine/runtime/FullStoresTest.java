@@ -39,6 +39,18 @@ class FullStoresTest {
     }
 
     @Test
+    void aBusyTaskUsesTheRoomOfIdleOnesBeforeItNeedsACommit() {
+        try (TaskEngine engine = start(1)) {
+            while (engine.hasNext()) {
+                engine.processTimeSlice();
+                assertThat(engine.committer().pressure()).isEqualTo(CommitSchedule.Pressure.NONE);
+            }
+
+            assertThat(engine.store("s")).extracting(RawStore::dirtyCount).containsExactlyInAnyOrder(5, 0, 0);
+        }
+    }
+
+    @Test
     void changesWithoutAChangelogAreFlushedToo() {
         try (TaskEngine engine = start()) {
             int records = engine.processTimeSlice();
@@ -68,6 +80,10 @@ class FullStoresTest {
     }
 
     private static TaskEngine start() {
+        return start(TASKS);
+    }
+
+    private static TaskEngine start(int busyTasks) {
         StreamsBuilder builder = new StreamsBuilder();
         builder.<String, String>stream("in")
                 .toTable(Materialized.<String, String, KeyValueStore<Bytes, byte[]>>as("s")
@@ -79,7 +95,9 @@ class FullStoresTest {
         TaskPlan plan = TaskPlan.of(topology, log::partitionCount);
         TaskEngine engine =
                 new TaskEngine(topology, plan, config, log, (task, specs) -> new MemoryBackend(specs.size()));
-        engine.start(plan.groups().get(0)).keySet().forEach(partition -> engine.add(backlog(partition)));
+        engine.start(plan.groups().get(0)).keySet().stream()
+                .limit(busyTasks)
+                .forEach(partition -> engine.add(backlog(partition)));
         return engine;
     }
 
