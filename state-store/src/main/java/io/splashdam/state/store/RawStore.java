@@ -55,6 +55,7 @@ public final class RawStore {
     private final @Nullable ExternalStore external;
     private volatile boolean isOpen = true;
     private @Nullable CacheLimit derivedLimit;
+    private @Nullable SharedValues sharedValues;
     private @Nullable Expiry expiry;
     private @Nullable InputPosition inputPosition;
     private final Map<Integer, byte[]> deletionHeaders = new HashMap<>();
@@ -230,6 +231,14 @@ public final class RawStore {
     /** Returns the value of a key, or null if there is none. */
     public byte @Nullable [] get(byte[] key) {
         return expiry == null ? reader.value(key) : expiry.withoutExpired(reader.value(key));
+    }
+
+    /** Returns the cache for the repeated lookups of other threads. May only be used within {@link #read}. */
+    public SharedValues sharedValues() {
+        if (sharedValues == null) {
+            sharedValues = new SharedValues(this, cache);
+        }
+        return sharedValues;
     }
 
     /** Sets the value of a key. */
