@@ -13,4 +13,9 @@ public interface ValueFormat {
 
     /** Appends the bytes of a value. */
     void write(Object value, ByteSink into);
+
+    /** Returns a size that {@link #write} exceeds for no value of a class, or {@link Integer#MAX_VALUE} if none is known. */
+    default int maxBytes(Class<?> type) {
+        return Integer.MAX_VALUE;
+    }
 }

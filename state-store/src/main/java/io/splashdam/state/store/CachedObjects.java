@@ -57,6 +57,11 @@ final class CachedObjects {
     /** By how much the last sample had grown. All pending objects are assumed to have grown as much. */
     private int growthBytes;
 
+    /** No object that has been put is larger. */
+    private int maxObjectBytes;
+
+    private @Nullable Class<?> lastClass;
+
     CachedObjects(StoreCache cache, CacheLimit limit, StoreSegments segments, int prefixBytes) {
         this.cache = cache;
         this.limit = limit;
@@ -96,6 +101,10 @@ final class CachedObjects {
         if (oldLength < 0) {
             segments.onWrite(slot, oldLength, prefixBytes);
         }
+        if (object.getClass() != lastClass) {
+            lastClass = object.getClass();
+            maxObjectBytes = Math.max(maxObjectBytes, writer.maxBytes(lastClass));
+        }
         synchronized (cache) {
             format = writer;
             int at = cache.reserve(slot, Math.max(oldLength, prefixBytes));
@@ -133,11 +142,12 @@ final class CachedObjects {
     }
 
     private void stayWithinLimit() {
-        long freeBytes = limit.bytes() - cache.sizeBytes() - heapBytes;
+        long maxBytes = limit.bytes() + limit.loanBytes();
+        long freeBytes = maxBytes - cache.sizeBytes() - heapBytes;
         if (pendingCount * ObjectSizes.heapBytes(growthBytes) > Math.min(freeBytes, limit.uncommittedBytes())) {
             writePending();
             // Otherwise the objects of old windows would leave no room for pending ones.
-            if (cache.sizeBytes() + heapBytes > limit.bytes() - limit.bytes() / 8) {
+            if (cache.sizeBytes() + heapBytes > maxBytes - maxBytes / 8) {
                 clear();
             }
         }
@@ -152,6 +162,11 @@ final class CachedObjects {
             objects[slot] = null;
             states[slot] = READ;
         }
+    }
+
+    /** Returns an upper bound of the bytes that {@link #writePending} adds to the values. */
+    long maxGrowthBytes() {
+        return (long) pendingCount * maxObjectBytes;
     }
 
     /** Makes the bytes of all slots current. */

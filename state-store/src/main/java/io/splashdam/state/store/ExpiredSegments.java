@@ -31,6 +31,11 @@ final class ExpiredSegments {
         return valueLength < 0 ? 0 : (long) ENTRY_BYTES + keyLength + valueLength;
     }
 
+    /** Returns true if {@link #firstToKeep} would delete segments after this further growth. */
+    boolean isDueAfter(long growthBytes) {
+        return grownBytes + growthBytes >= cacheBytes;
+    }
+
     /** Returns the first segment to keep, given the first one that has not expired. */
     long firstToKeep(long firstLive) {
         if (grownBytes < cacheBytes) {

@@ -7,7 +7,10 @@ import io.splashdam.state.StateCursor;
 import io.splashdam.state.StoreShape;
 import io.splashdam.state.cache.CacheLimit;
 import io.splashdam.state.cache.StoreCache;
+import java.util.AbstractMap.SimpleImmutableEntry;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
@@ -77,8 +80,7 @@ public final class KeyReader {
 
     /** Returns the {@link #entries} in reverse order. */
     StateCursor reverseEntries(byte @Nullable [] from, byte @Nullable [] to) {
-        return new MergedCursor(
-                unwrittenBetween(from, to).descendingMap(), backend.reverseRange(index, from, to), true);
+        return new MergedCursor(unwrittenBetween(from, to).reversed(), backend.reverseRange(index, from, to), true);
     }
 
     byte @Nullable [] value(byte[] key) {
@@ -113,10 +115,11 @@ public final class KeyReader {
         return otherwise;
     }
 
-    private NavigableMap<byte[], byte @Nullable []> unwrittenBetween(byte @Nullable [] from, byte @Nullable [] to) {
-        NavigableMap<byte[], byte @Nullable []> between = new TreeMap<>(Arrays::compareUnsigned);
+    private List<Map.Entry<byte[], byte @Nullable []>> unwrittenBetween(byte @Nullable [] from, byte @Nullable [] to) {
+        List<Map.Entry<byte[], byte @Nullable []>> between = new ArrayList<>();
         synchronized (cache) {
-            slotsBetween(from, to).forEach((key, slot) -> between.put(key, slotValue(slot)));
+            slotsBetween(from, to)
+                    .forEach((key, slot) -> between.add(new SimpleImmutableEntry<>(key, slotValue(slot))));
         }
         return between;
     }

@@ -3,8 +3,8 @@ package io.splashdam.state.store;
 import io.splashdam.state.StateCursor;
 import java.util.Arrays;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,7 +21,7 @@ final class MergedCursor implements StateCursor {
     private byte[] key = {};
     private byte[] value = {};
 
-    MergedCursor(NavigableMap<byte[], byte @Nullable []> changed, StateCursor backend) {
+    MergedCursor(List<Map.Entry<byte[], byte @Nullable []>> changed, StateCursor backend) {
         this(changed, backend, false);
     }
 
@@ -30,9 +30,9 @@ final class MergedCursor implements StateCursor {
      *
      * @param isBackward true if both inputs are in reverse order
      */
-    MergedCursor(NavigableMap<byte[], byte @Nullable []> changed, StateCursor backend, boolean isBackward) {
+    MergedCursor(List<Map.Entry<byte[], byte @Nullable []>> changed, StateCursor backend, boolean isBackward) {
         this.isBackward = isBackward;
-        this.changed = changed.entrySet().iterator();
+        this.changed = changed.iterator();
         this.backend = backend;
         advanceChanged();
         this.hasBackendEntry = backend.next();

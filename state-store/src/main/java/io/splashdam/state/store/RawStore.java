@@ -452,8 +452,8 @@ public final class RawStore {
         objects.put(slot, timestampMs, value, format);
     }
 
-    void writeObjects() {
-        objects.writePending();
+    CachedObjects objects() {
+        return objects;
     }
 
     /** Sets the value of a slot. */

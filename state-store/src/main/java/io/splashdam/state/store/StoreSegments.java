@@ -32,7 +32,11 @@ final class StoreSegments {
 
     private final List<LongSupplier> keptTimesMs = new ArrayList<>();
 
-    private long lastUsed = -1;
+    /** All segments from the first to the second of these have been added to {@link #used}. Hopping windows alternate between them. */
+    private long recentFrom = -1;
+
+    private long recentTo = -1;
+
     private volatile boolean isRestored;
     private boolean usesWatermarks;
     private boolean keepsLimit;
@@ -173,9 +177,10 @@ final class StoreSegments {
         if (segment > last) {
             last = segment;
         }
-        if (segment != lastUsed) {
+        if (segment < recentFrom || segment > recentTo) {
             used.add(segment);
-            lastUsed = segment;
+            recentFrom = segment == recentTo + 1 ? recentFrom : segment;
+            recentTo = segment;
         }
     }
 
@@ -183,9 +188,9 @@ final class StoreSegments {
         restore();
         if (timeMs > streamTimeMs) {
             streamTimeMs = timeMs;
-            if (expired != null) {
-                // The growth of the store must not depend on which objects have been written.
-                store.writeObjects();
+            if (expired != null && expired.isDueAfter(store.objects().maxGrowthBytes())) {
+                // The decision must not depend on which objects have been written.
+                store.objects().writePending();
             }
             deleteBefore(expired == null ? firstLive() : expired.firstToKeep(firstLive()));
             if (index != null) {
@@ -224,6 +229,7 @@ final class StoreSegments {
     void onWritten() {
         firstInBackend = firstNeeded();
         used.headSet(firstInBackend).clear();
+        recentFrom = Math.max(recentFrom, firstInBackend);
     }
 
     /**
@@ -242,7 +248,8 @@ final class StoreSegments {
     void reset() {
         isRestored = false;
         used.clear();
-        lastUsed = -1;
+        recentFrom = -1;
+        recentTo = -1;
         last = -1;
         streamTimeMs = UNKNOWN_MS;
         firstKept = 0;

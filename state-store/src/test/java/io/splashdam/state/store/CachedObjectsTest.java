@@ -32,6 +32,7 @@ class CachedObjectsTest {
 
     private final AtomicInteger conversions = new AtomicInteger();
     private volatile boolean isFailing;
+    private int maxTextBytes = Integer.MAX_VALUE;
 
     private final ValueFormat text = new ValueFormat() {
         @Override
@@ -47,6 +48,11 @@ class CachedObjectsTest {
                 throw new StateException("cannot write");
             }
             into.writeUtf8((String) value);
+        }
+
+        @Override
+        public int maxBytes(Class<?> type) {
+            return maxTextBytes;
         }
     };
 
@@ -202,7 +208,25 @@ class CachedObjectsTest {
     }
 
     @Test
-    void expiredWindowsAreDeletedAtTheSameRecordAsWithBytes() {
+    void advancingTheTimeWritesNoObjectsWhileTheirSizeCannotMatter() {
+        maxTextBytes = 120;
+        StoreSpec spec = new StoreSpec("rows", ValueLayout.PLAIN, true, StoreShape.window(60_000, false));
+        RawStore store = open(spec, MEGABYTE).store("rows");
+        store.time().keepExpired();
+        var windows = new RawWindowStore(store);
+
+        for (int timeMs = 0; timeMs < 640; timeMs++) {
+            windows.advance(timeMs);
+            store.putObject(windows.slot(key(0), 0, Integer.BYTES, 0), 0, "v", text);
+        }
+
+        assertThat(conversions.get()).isLessThanOrEqualTo(11);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {120, 5_000, Integer.MAX_VALUE})
+    void expiredWindowsAreDeletedAtTheSameRecordAsWithBytes(int maxBytes) {
+        maxTextBytes = maxBytes;
         StoreSpec spec = new StoreSpec("rows", ValueLayout.PLAIN, true, StoreShape.window(500, false));
         List<StateStores> both = List.of(open(spec, 100_000), open(spec, 100_000));
         both.forEach(stores -> stores.store("rows").time().keepExpired());

@@ -356,6 +356,11 @@ final class JsonCodec<T> implements CodecSerde<T> {
         return of == type && whyConverted() == null && RoundTrip.dependsOnlyOnSize(of);
     }
 
+    @Override
+    public int maxKeptBytes(Class<?> of) {
+        return RoundTrip.maxBytes(of);
+    }
+
     private RoundTrip roundTrip() {
         RoundTrip known = roundTrip;
         if (known == null) {

@@ -54,6 +54,11 @@ record RoundTrip(@Nullable String obstacle, Predicate<Object> test) {
     private static final int MAX_CHARACTERS = 10_000;
     private static final int MAX_DIGITS = 400;
 
+    /** Is enough for the longest number or time, with its name and the name of its class. */
+    private static final int MAX_FIELD_BYTES = 3 * MAX_DIGITS;
+
+    private static final int ESCAPE_BYTES = 6;
+
     /** A YearMonth after 9999 cannot be read, and the meaning of a zone's name depends on the JDK. */
     private static final Set<Class<?>> ALWAYS_PRESERVED = Set.of(
             Boolean.class,
@@ -192,6 +197,16 @@ record RoundTrip(@Nullable String obstacle, Predicate<Object> test) {
         }
         return RecordCode.of(type).holdsArguments()
                 && Stream.of(type.getRecordComponents()).allMatch(each -> dependsOnlyOnSize(each.getType()));
+    }
+
+    /** Returns an upper bound of the bytes of each object that passes the test of a class, which must have no obstacle. */
+    static int maxBytes(Class<?> type) {
+        long contentBytes = type.isRecord()
+                ? Stream.of(type.getRecordComponents())
+                        .mapToLong(each -> maxBytes(each.getType()))
+                        .sum()
+                : type == String.class ? ESCAPE_BYTES * MAX_CHARACTERS : 0;
+        return Math.clamp(MAX_FIELD_BYTES + contentBytes, 0, Integer.MAX_VALUE);
     }
 
     private static boolean isAlwaysPreserved(Class<?> type) {

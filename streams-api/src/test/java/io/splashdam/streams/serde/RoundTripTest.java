@@ -99,6 +99,7 @@ class RoundTripTest {
         assertThat(kept).as(run).hasSizeGreaterThan(rounds / 5);
         for (Object value : kept) {
             byte[] bytes = serde.serializer().serialize("t", (T) value);
+            assertThat(bytes).as(run).hasSizeLessThan(codec(serde).maxKeptBytes(value.getClass()));
             assertThat((Object) serde.deserializer().deserialize("t", bytes))
                     .as(run)
                     .isEqualTo(value);

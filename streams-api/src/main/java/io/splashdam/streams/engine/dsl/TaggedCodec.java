@@ -42,6 +42,9 @@ import org.jspecify.annotations.Nullable;
  * field. Strings and output topics have no tag. docs/internals/formats.md has the layout. Thread-safe.
  */
 public final class TaggedCodec implements CodecSerde<Object> {
+    /** An upper bound for a kept object that is no record, such as a number or a time. */
+    private static final int MAX_KEPT_SCALAR_BYTES = 2048;
+
     private final DeclaredTypes types;
     private final Containers containers;
     private final boolean isKey;
@@ -341,6 +344,11 @@ public final class TaggedCodec implements CodecSerde<Object> {
     @Override
     public boolean canKeepAll(Class<?> type) {
         return type.isRecord() && types.contains(type) && form(type).plain.canKeepAll(type);
+    }
+
+    @Override
+    public int maxKeptBytes(Class<?> type) {
+        return type.isRecord() ? form(type).plain.maxKeptBytes(type) : MAX_KEPT_SCALAR_BYTES;
     }
 
     @Override

@@ -123,6 +123,11 @@ public record CheckedJson<T>(CodecSerde<T> json, Class<T> type, JsonDoubts doubt
     }
 
     @Override
+    public int maxKeptBytes(Class<?> of) {
+        return json.maxKeptBytes(of);
+    }
+
+    @Override
     public @Nullable JsonClass jsonClass() {
         return json.jsonClass();
     }

@@ -163,6 +163,11 @@ public interface Codec<T> {
         return false;
     }
 
+    /** Returns an upper bound of the bytes of each {@linkplain #canKeep kept} object of a class, or {@link Integer#MAX_VALUE}. */
+    default int maxKeptBytes(Class<?> type) {
+        return Integer.MAX_VALUE;
+    }
+
     /** Returns true if a Java record that this codec {@linkplain #canKeep can keep} has the same bytes as each equal one. */
     default boolean writesEqualRecordsAlike() {
         return false;

@@ -56,6 +56,11 @@ record StateCodec<T>(Codec<T> inner, String store, boolean hasOldValues) impleme
     }
 
     @Override
+    public int maxKeptBytes(Class<?> type) {
+        return inner.maxKeptBytes(type);
+    }
+
+    @Override
     public String name() {
         return inner instanceof Enum<?> ? inner.getClass().getSimpleName() : inner.name();
     }

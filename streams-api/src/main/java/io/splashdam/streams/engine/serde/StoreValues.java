@@ -86,6 +86,11 @@ public final class StoreValues implements ValueFormat {
     }
 
     @Override
+    public int maxBytes(Class<?> type) {
+        return codec.maxKeptBytes(type);
+    }
+
+    @Override
     public void write(Object value, ByteSink into) {
         try {
             SerdeMismatch.write(codec, value, into);
