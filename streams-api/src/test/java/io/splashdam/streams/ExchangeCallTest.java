@@ -2,6 +2,7 @@ package io.splashdam.streams;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.splashdam.streams.kstream.Aggregator;
 import io.splashdam.streams.kstream.Consumed;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -56,6 +57,42 @@ class ExchangeCallTest {
 
         assertThat(keys).containsExactly(new Price(new BigDecimal("7.5")), "a?");
         assertThat(values).containsExactly(new Rounded(200), "b");
+    }
+
+    @Test
+    void bothValuesOfAChangeArriveAsTheyAre() {
+        var old = new Shop("Oslo");
+        var next = new Shop("Bergen");
+
+        regroup(old, next);
+
+        assertThat(values)
+                .usingElementComparator((one, other) -> one == other ? 0 : 1)
+                .containsExactly(old, old, next);
+    }
+
+    @Test
+    void aChangeIsSerializedIfOneOfItsValuesNeedsThat() {
+        regroup(new Shop("Oslo"), new Rounded(250));
+
+        assertThat(values).containsExactly(new Shop("Oslo"), new Shop("Oslo"), new Rounded(200));
+    }
+
+    /** Gives one row two values in turn, and collects what is added to its group and subtracted from it. */
+    private void regroup(Object old, Object next) {
+        var builder = new StreamsBuilder().withTypes(ExchangeCallTest.class);
+        Aggregator<String, Object, Long> collect = (_, value, sum) -> {
+            values.add(value);
+            return sum;
+        };
+        builder.table("in", Consumed.with(Serdes.String(), Serdes.String()))
+                .groupBy((_, text) -> KeyValue.pair("all", text.equals("old") ? old : next))
+                .aggregate(() -> 0L, collect, collect);
+        try (var driver = new TopologyTestDriver(builder.build())) {
+            var input = driver.createInputTopic("in", new StringSerializer(), new StringSerializer());
+            input.pipeInput("k", "old");
+            input.pipeInput("k", "next");
+        }
     }
 
     private void exchange(Object key, Object value) {

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 /** Converts the format of {@link RowSerde} in place, with the codecs of its keys and values. */
 record RowCodec<K, V>(Codec<K> keys, Codec<V> values) implements Codec<List<Ranked<K, V>>> {
     private static final int NULL = -1;
+    private static final Class<?> LIST_OF_ONE = List.of(0).getClass();
 
     @Override
     public void serialize(List<Ranked<K, V>> rows, ByteSink into) {
@@ -49,6 +50,19 @@ record RowCodec<K, V>(Codec<K> keys, Codec<V> values) implements Codec<List<Rank
         int at = Objects.checkFromIndexSize(rest.position(), length, rest.limit());
         rest.position(at + length);
         return codec.deserialize(rest.array(), at, length);
+    }
+
+    /** Keeps only the single row with which a change enters a ranking. A list that has been read is mutable. */
+    @Override
+    public boolean canKeep(Object value) {
+        return value.getClass() == LIST_OF_ONE
+                && ((List<?>) value).size() == 1
+                && ((List<?>) value).getFirst() instanceof Ranked<?, ?>(int rank, Object key, Object row)
+                && rank == 1
+                && key != null
+                && row != null
+                && keys.canKeep(key)
+                && values.canKeep(row);
     }
 
     @Override

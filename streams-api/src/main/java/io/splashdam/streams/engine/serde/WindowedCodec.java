@@ -4,6 +4,7 @@ import io.splashdam.state.ByteSink;
 import io.splashdam.streams.kstream.Window;
 import io.splashdam.streams.kstream.Windowed;
 import io.splashdam.streams.kstream.internals.SessionWindow;
+import io.splashdam.streams.kstream.internals.TimeWindow;
 import io.splashdam.streams.kstream.internals.UnlimitedWindow;
 import io.splashdam.streams.kstream.internals.WindowSize;
 import java.nio.ByteBuffer;
@@ -77,6 +78,22 @@ record WindowedCodec<T>(Codec<T> inner, WindowSize size) implements Codec<Window
     @Override
     public boolean usesHeaders() {
         return inner.usesHeaders();
+    }
+
+    @Override
+    public boolean canKeep(Object value) {
+        return value instanceof Windowed<?> windowed
+                && value.getClass() == Windowed.class
+                && windowed.key() != null
+                && isReadAsItIs(windowed.window())
+                && inner.canKeep(windowed.key());
+    }
+
+    /** Only the start of a time window is written. */
+    private boolean isReadAsItIs(@Nullable Window window) {
+        return window != null
+                && window.getClass() == (isOfSessions() ? SessionWindow.class : TimeWindow.class)
+                && (isOfSessions() || (size.ms() != Long.MAX_VALUE && window.equals(size.windowAt(window.start()))));
     }
 
     @Override

@@ -18,8 +18,11 @@ final class ExchangeCall {
     /** Null if no operator reads the values. */
     private final @Nullable Side values;
 
+    private final @Nullable ChangeCodec changes;
+
     ExchangeCall(LocalExchange exchange, RecordFormat format) {
         this.exchange = exchange;
+        this.changes = format.changes();
         this.keys = new Side(format.key());
         this.values = format.hasValues() ? new Side(format.value()) : null;
     }
@@ -31,12 +34,20 @@ final class ExchangeCall {
             return false;
         }
         Field key = keys.passed(in.key());
-        Field value = values != null ? values.passed(in.value()) : in.value().isNull() ? Field.NULL : UNREAD;
+        Field value = passedValue(in);
         if (key == null || value == null) {
             return false;
         }
         exchange.call(target, in, key, value, true);
         return true;
+    }
+
+    private @Nullable Field passedValue(Row in) {
+        if (changes != null) {
+            ChangeCodec.Change kept = ChangeCodec.isChange(in) ? changes.kept(in) : null;
+            return kept == null ? null : Field.of(kept);
+        }
+        return values != null ? values.passed(in.value()) : in.value().isNull() ? Field.NULL : UNREAD;
     }
 
     /** Examines the keys or the values. */

@@ -86,7 +86,7 @@ final class RecordDecoder {
         if (hasSourceRecords && origin.hasAmbiguousNumber() && format.hasValues()) {
             expectUnambiguousNumbers(raw.value(), format.value());
         }
-        Row row = format.hasChanges() ? ChangeCodec.decode(raw, format.value()) : raw;
+        Row row = format.changes() instanceof ChangeCodec changes ? changes.decode(raw) : raw;
         row = isEager ? deserialize(row, format) : row;
         if (rewritesKeys) {
             // A field that has been read is serialized again instead of copied.

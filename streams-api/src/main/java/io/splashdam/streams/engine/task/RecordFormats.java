@@ -33,7 +33,7 @@ final class RecordFormats {
     }
 
     private RecordFormat of(String topic, Serde<?> keySerde, Supplier<Serde<?>> valueSerde) {
-        return new RecordFormat(
+        return RecordFormat.of(
                 Codecs.forTopic(keySerde, topicInLog(topic)),
                 environment.omitsValues() && RequiredSerdes.isValueless(topology, topic)
                         ? OmittedValueSerde.INSTANCE

@@ -241,7 +241,7 @@ public final class TaskInput {
             begin(sent.timestampMs(), sent.headers());
         }
         wrap(key, format.key(), raw.key());
-        wrap(value, format.value(), raw.value());
+        wrap(value, format.recordValue(), raw.value());
         if (source != null) {
             origin.takeLine(source);
         }
@@ -296,7 +296,7 @@ public final class TaskInput {
         begin(batch.timestampMs(index), batch.otherHeaders(index));
         batch.passLine(index, origin);
         batch.keys().wrap(index, format.key(), raw.key());
-        batch.values().wrap(index, format.value(), raw.value());
+        batch.values().wrap(index, format.recordValue(), raw.value());
     }
 
     /** Takes the engine's own headers from a record. They can select its {@link #format}. */

@@ -59,7 +59,7 @@ final class TopicSink implements Operator {
     private final boolean keepsKeys;
     private final boolean isHandlingRefusals;
     private final KnownKeys knownKeys;
-    private final ChangeCodec changes = new ChangeCodec();
+
     private final ByteSink key = new ByteSink(64);
     private final ByteSink value = new ByteSink(256);
     private final Row out = Row.reusable();
@@ -206,7 +206,7 @@ final class TopicSink implements Operator {
 
     /** Lets an exchange with one task be a call, unless its records need more than their keys and values. Called when all is set. */
     void callIfPossible() {
-        boolean isPlain = !usesHeaders && !format.hasChanges() && !carriesOrigins && owner == null;
+        boolean isPlain = !usesHeaders && !carriesOrigins && owner == null;
         boolean isObserved = unreadValues != null || sequencer != null || writerHeader != null;
         if (isPlain
                 && !isObserved
@@ -226,7 +226,7 @@ final class TopicSink implements Operator {
     private void send(Row in) {
         if (isPrepared) {
             out.key().wrapBytes(in.key().bytes(), 0, in.key().length());
-            out.value().wrapBytes(in.value().isNull() ? null : in.value().toArray(format.value(), value));
+            out.value().wrapBytes(in.value().isNull() ? null : in.value().toArray(format.recordValue(), value));
             out.reuse(in.timestampMs(), in.headers(), in.origin());
         } else if (owner != null) {
             Objects.requireNonNull(in.origin()).wrapRecord(out);
@@ -374,10 +374,8 @@ final class TopicSink implements Operator {
     private void serializeValue(Row in, boolean mayKeep) {
         if (!format.hasValues()) {
             serializeUnread(in.value());
-        } else if (format.hasChanges()) {
-            value.clear();
-            changes.encode(in, format.value(), value);
-            out.value().wrap(value.array(), 0, value.size(), format.value());
+        } else if (format.changes() instanceof ChangeCodec changes) {
+            serializeChange(in, changes, mayKeep);
         } else if (!keepsObjects || !mayKeep || !keep(in.value())) {
             if (carriesOrigins && !in.value().isNull() && in.value().length() >= 0) {
                 serializeOrCopy(in.value());
@@ -385,6 +383,16 @@ final class TopicSink implements Operator {
                 serialize(in.value(), format.value(), value, out.value());
             }
         }
+    }
+
+    private void serializeChange(Row in, ChangeCodec changes, boolean mayKeep) {
+        // The partition of a record without a key depends on the size of the earlier ones.
+        ChangeCodec.Change kept = mayKeep && !usesHeaders && !out.key().isNull() ? changes.kept(in) : null;
+        value.clear();
+        if (kept == null) {
+            changes.serialize(ChangeCodec.Change.of(in), value);
+        }
+        out.value().wrap(value.array(), 0, kept == null ? value.size() : -1, changes, kept);
     }
 
     /** The program has not asked for an inserted exchange, so the serde of its input may only be able to read. */
