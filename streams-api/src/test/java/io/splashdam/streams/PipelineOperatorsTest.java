@@ -26,6 +26,7 @@ import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -173,6 +174,32 @@ class PipelineOperatorsTest {
                             .toList();
             assertThat(results).as("change %d", i).isEqualTo(now.equals(before) ? List.of() : List.of(now));
             before = now;
+        }
+    }
+
+    @Test
+    void rankingsThatExceedTheirCacheStayRight() {
+        Map<String, List<String>> tops = new HashMap<>();
+        in.toTable()
+                .top(3, (key, value) -> key.substring(0, 1), BY_NUMBER)
+                .toStream()
+                .foreach((group, rows) ->
+                        tops.put(group, rows.stream().map(row -> row.value()).toList()));
+        Random random = new Random(1);
+        List<Map<String, String>> groups =
+                Stream.<Map<String, String>>generate(HashMap::new).limit(4).toList();
+        for (int i = 0; i < 1_000; i++) {
+            int group = random.nextInt(groups.size());
+            String key = group + "k".repeat(2_000) + random.nextInt(50);
+            String value = "" + random.nextInt(1_000);
+            groups.get(group).put(key, value);
+            pipe(key, value, i);
+            assertThat(tops.get("" + group))
+                    .as("change %d", i)
+                    .isEqualTo(groups.get(group).values().stream()
+                            .sorted(BY_NUMBER.reversed())
+                            .limit(3)
+                            .toList());
         }
     }
 

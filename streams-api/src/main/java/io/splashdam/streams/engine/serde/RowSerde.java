@@ -2,6 +2,7 @@ package io.splashdam.streams.engine.serde;
 
 import static java.util.Objects.requireNonNull;
 
+import io.splashdam.state.ByteSink;
 import io.splashdam.streams.kstream.Ranked;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -33,6 +34,11 @@ public record RowSerde<K, V>(
     public static byte[] firstKey(byte[] rows) {
         return Arrays.copyOfRange(
                 rows, Integer.BYTES, Integer.BYTES + ByteBuffer.wrap(rows).getInt());
+    }
+
+    /** Appends the serialized key of the first row. */
+    public static void copyFirstKey(byte[] rows, ByteSink into) {
+        into.write(rows, Integer.BYTES, ByteBuffer.wrap(rows).getInt());
     }
 
     /** Returns true if the default serdes have been filled in. */

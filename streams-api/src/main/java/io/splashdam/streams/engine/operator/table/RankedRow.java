@@ -32,8 +32,12 @@ public final class RankedRow implements RankingStore.Value {
         return key;
     }
 
-    byte[] keyBytes() {
+    private byte[] keyBytes() {
         return RowSerde.firstKey(bytes);
+    }
+
+    void writeKeyTo(ByteSink into) {
+        RowSerde.copyFirstKey(bytes, into);
     }
 
     boolean hasSameBytes(RankedRow other) {

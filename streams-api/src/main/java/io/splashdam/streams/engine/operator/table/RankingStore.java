@@ -31,6 +31,11 @@ final class RankingStore {
     private static final byte ROW = 1;
     private static final byte INDEX = 2;
 
+    /** The slots of so many rows of each group are remembered. They are the upper levels of the heap, which most updates read. */
+    private static final int MAX_KNOWN_ROWS = 255;
+
+    private static final int[] NONE_KNOWN = {};
+
     private final RawStore store;
     private final Codec<?> rowCodec;
     private final StoreValues summaries;
@@ -42,6 +47,15 @@ final class RankingStore {
 
     private int groupBytes;
     private Ranking.Slots slots;
+    private int summarySlot;
+
+    /**
+     * For the slot of each summary, the slots of its rows by index, plus 1. An unknown slot is 0. They are valid for one
+     * {@linkplain RawStore#numbering numbering} of the store.
+     */
+    private int[][] rowSlots = {};
+
+    private int numbering;
 
     /** An immutable value of the store. */
     interface Value {
@@ -123,19 +137,30 @@ final class RankingStore {
         key.write(serializedGroup.bytes(), serializedGroup.at(), serializedGroup.length());
         groupBytes = key.size();
         slots = slotsOfGroup;
+        begin(SUMMARY);
+        summarySlot = slot();
+        if (numbering != store.numbering()) {
+            numbering = store.numbering();
+            rowSlots = new int[0][];
+        }
+        if (summarySlot >= rowSlots.length) {
+            int known = rowSlots.length;
+            rowSlots = Arrays.copyOf(rowSlots, summarySlot + summarySlot / 2 + 1);
+            Arrays.fill(rowSlots, known, rowSlots.length, NONE_KNOWN);
+        }
     }
 
     /** Returns null if the group is empty. */
     @Nullable
     Summary summary() {
-        return (Summary) load(summaries, summarySlot());
+        return (Summary) load(summaries, summarySlot);
     }
 
     void putSummary(Summary summary) {
         if (summary.size == 0) {
-            store.delete(summarySlot());
+            store.delete(summarySlot);
         } else {
-            summaries.put(summarySlot(), summary, 0);
+            summaries.put(summarySlot, summary, 0);
         }
     }
 
@@ -170,19 +195,28 @@ final class RankingStore {
         return values.get(slot);
     }
 
-    private int summarySlot() {
-        begin(SUMMARY);
-        return slot();
+    private int rowSlot(int index) {
+        if (index >= MAX_KNOWN_ROWS) {
+            return findRowSlot(index);
+        }
+        int[] known = rowSlots[summarySlot];
+        if (index >= known.length) {
+            known = Arrays.copyOf(known, Math.min(MAX_KNOWN_ROWS, 2 * index + 3));
+            rowSlots[summarySlot] = known;
+        }
+        if (known[index] == 0) {
+            known[index] = findRowSlot(index) + 1;
+        }
+        return store.slotAgain(known[index] - 1);
     }
 
-    private int rowSlot(int index) {
+    private int findRowSlot(int index) {
         begin(ROW).writeInt(index);
         return slot();
     }
 
     private int indexSlot(RankedRow row) {
-        byte[] rowKey = row.keyBytes();
-        begin(INDEX).write(rowKey, 0, rowKey.length);
+        row.writeKeyTo(begin(INDEX));
         return slot();
     }
 
