@@ -23,9 +23,6 @@ final class JoinTime {
     /** False if the record at {@link #earliestWaitingMs} is unknown, or may have found a match. */
     private boolean isEarliestWaiting;
 
-    /** No record before this timestamp waits. Scans begin here, so that they do not pass the deleted records again. */
-    private long scanFromMs;
-
     /** The timestamp of a partner of the current record that had been forwarded as unmatched. */
     private long releasedPartnerMs = TaskProgress.NONE;
 
@@ -93,7 +90,7 @@ final class JoinTime {
     }
 
     void addWaiting(long timestampMs) {
-        scanFromMs = Math.min(scanFromMs, timestampMs);
+
         earliestWaitingMs = Math.min(earliestWaitingMs, timestampMs);
     }
 
@@ -111,10 +108,9 @@ final class JoinTime {
     long oldestWaitingMs(WaitingRecords records) {
         if (!isEarliestWaiting) {
             isEarliestWaiting = true;
-            try (WaitingRecords.Cursor cursor = records.cursor(scanFromMs)) {
+            try (WaitingRecords.Cursor cursor = records.cursor()) {
                 earliestWaitingMs = cursor.next() ? cursor.waiting().timestampMs() : Long.MAX_VALUE;
             }
-            scanFromMs = earliestWaitingMs;
         }
         return earliestWaitingMs;
     }
@@ -126,14 +122,6 @@ final class JoinTime {
 
     void earliestWaiting(long timestampMs) {
         earliestWaitingMs = timestampMs;
-    }
-
-    long scanFromMs() {
-        return scanFromMs;
-    }
-
-    void scanFrom(long timestampMs) {
-        scanFromMs = timestampMs;
     }
 
     /**

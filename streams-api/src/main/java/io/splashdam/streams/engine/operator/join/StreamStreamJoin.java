@@ -142,7 +142,9 @@ public final class StreamStreamJoin implements Operator {
         this.operatorFailureHandler = context.failureHandler();
         this.plan = plan;
         this.others = new RawWindowStore(context.store(plan.other().store()));
-        this.waiting = plan.waiting() == null ? null : new WaitingRecords(context.store(plan.waiting()));
+        this.waiting = plan.waiting() instanceof String store
+                ? context.shared(store + " records", () -> new WaitingRecords(context.store(store)))
+                : null;
         this.time = plan.time(context);
         this.keySerde = context.keyCodec(plan.mine().store(), plan.mine().keySerde());
         this.otherKeySerde = context.keyCodec(plan.other().store(), plan.other().keySerde());
@@ -210,7 +212,7 @@ public final class StreamStreamJoin implements Operator {
         if (waiting == null || !plan.isLeft()) {
             return;
         }
-        try (WaitingRecords.Cursor cursor = waiting.cursor(time.scanFromMs())) {
+        try (WaitingRecords.Cursor cursor = waiting.cursor()) {
             boolean wantsMore = true;
             while (wantsMore && cursor.next()) {
                 WaitingRecords.Waiting next = cursor.waiting();
@@ -226,7 +228,7 @@ public final class StreamStreamJoin implements Operator {
         if (waiting == null) {
             return Long.MAX_VALUE;
         }
-        try (WaitingRecords.Cursor cursor = waiting.cursor(time.scanFromMs())) {
+        try (WaitingRecords.Cursor cursor = waiting.cursor()) {
             for (int count = 1; cursor.next(); count++) {
                 if (count == CLOSING_STEP_RECORDS) {
                     return cursor.waiting().timestampMs()
@@ -402,7 +404,7 @@ public final class StreamStreamJoin implements Operator {
         boolean isRightOpen = false;
         List<WaitingRecords.Waiting> released = new ArrayList<>();
         long firstOpenMs = Long.MAX_VALUE;
-        try (WaitingRecords.Cursor cursor = records.cursor(time.scanFromMs())) {
+        try (WaitingRecords.Cursor cursor = records.cursor()) {
             while (cursor.next()) {
                 WaitingRecords.Waiting next = cursor.waiting();
                 time.earliestWaiting(next.timestampMs());
@@ -429,7 +431,6 @@ public final class StreamStreamJoin implements Operator {
             }
         }
         released.forEach(records::delete);
-        time.scanFrom(firstOpenMs);
         if (isExact) {
             time.earliestWaiting(firstOpenMs);
         }
@@ -437,7 +438,7 @@ public final class StreamStreamJoin implements Operator {
     }
 
     private void resume(WaitingRecords records) {
-        try (WaitingRecords.Cursor cursor = records.cursor(0)) {
+        try (WaitingRecords.Cursor cursor = records.cursor()) {
             if (cursor.next()) {
                 time.addWaiting(cursor.waiting().timestampMs());
             }

@@ -17,17 +17,17 @@ import java.util.List;
  *   value   1:1  count:4  ( length:4  isLeft:1  value )*
  * </pre>
  *
- * <p>Owned by the task's thread.
+ * <p>Owned by the task's thread. Both sides of a join share one instance.
  */
 final class WaitingRecords {
     static final int KEY_AT = Long.BYTES + 1;
     private static final byte VARIABLE_SIZES = 1;
 
-    private final RawStore store;
+    private final QueueStore store;
     private final ByteSink sink = new ByteSink(256);
 
     WaitingRecords(RawStore store) {
-        this.store = store;
+        this.store = new QueueStore(store);
     }
 
     private byte[] composed(long timestampMs, boolean isLeft, byte[] key) {
@@ -51,7 +51,12 @@ final class WaitingRecords {
         sink.writeInt(valueLength + 1);
         sink.writeByte(isLeft ? 1 : 0);
         sink.write(value, 0, valueLength);
-        store.put(at, Arrays.copyOf(sink.array(), sink.size()));
+        byte[] list = Arrays.copyOf(sink.array(), sink.size());
+        if (before == null) {
+            store.add(at, list);
+        } else {
+            store.replace(at, list);
+        }
     }
 
     /** Removes all records with this timestamp, side and key, because one of them has found a match. Returns false if none was waiting. */
@@ -68,10 +73,8 @@ final class WaitingRecords {
         store.delete(waiting.stored());
     }
 
-    /** Returns the records with this timestamp or a later one. */
-    Cursor cursor(long fromMs) {
-        return new Cursor(new PagedCursor(
-                store, ByteBuffer.allocate(Long.BYTES).putLong(fromMs).array()));
+    Cursor cursor() {
+        return new Cursor(store.all());
     }
 
     /** The records with the same timestamp, side and key, in the order of their arrival. */
