@@ -29,6 +29,22 @@ class HeldTimesTest {
     }
 
     @Test
+    void isExactUpToTheLimitOfRanges() {
+        Random random = new Random(1);
+        List<Long> held = new ArrayList<>();
+        for (int step = 0; step < 20_000; step++) {
+            if (held.size() <= random.nextInt(64)) {
+                held.add(step / 4 + random.nextLong(step % 1000 < 500 ? 3 : 300));
+                times.add(held.getLast());
+            } else {
+                times.remove(held.remove(random.nextInt(held.size())));
+            }
+            long oldestMs = held.isEmpty() ? HeldTimes.NOTHING : Collections.min(held);
+            assertThat(times.oldestMs()).isEqualTo(oldestMs);
+        }
+    }
+
+    @Test
     void advancesWhileSomeTimestampsAreFarAhead() {
         long aheadMs = 86_400_000;
         for (long timeMs = 0; timeMs < 20_000; timeMs++) {

@@ -170,20 +170,20 @@ final class SuppressionBuffer implements ValueFormat, AutoCloseable {
     /** Adds the change of a key that has none. */
     void add(byte[] key, BufferedChange change) {
         index(key, change);
-        writeToStore(key, change);
+        store.putNew(key, toBytes(change));
     }
 
     /** Replaces the change of a key by one with the same buffer time. */
     void replace(byte[] key, BufferedChange change) {
         update(key, change, null);
-        writeToStore(key, change);
+        store.put(key, toBytes(change));
         evict();
     }
 
-    private void writeToStore(byte[] key, BufferedChange change) {
+    private byte[] toBytes(BufferedChange change) {
         sink.clear();
         change.write(sink);
-        store.put(key, Arrays.copyOf(sink.array(), sink.size()));
+        return Arrays.copyOf(sink.array(), sink.size());
     }
 
     /** Returns the object of a value if it can stand for the bytes, and otherwise null. */
