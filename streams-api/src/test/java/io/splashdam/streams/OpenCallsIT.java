@@ -292,6 +292,18 @@ class OpenCallsIT {
     }
 
     @Test
+    void commitBeginsTheCallsThatItFindsItCannotStore() throws Exception {
+        String large = "x".repeat(300_000);
+        Stream.of("slow", large).forEach(value -> rig.lines.writeByKey("in", "a", value));
+        KafkaStreams app = rig.start(Mode.EMBEDDED, this::perKey);
+        eventually(() -> assertThat(asked).containsExactly("slow"));
+        assertThat(app.awaitCaughtUp(Duration.ofMillis(200))).isFalse();
+        slowAnswer.complete("slow!");
+        catchUp(app);
+        assertThat(rig.lines.values("out")).containsExactly("slow!", large + "!");
+    }
+
+    @Test
     void aggregateGetsNoIdFromARepartitionTopic() throws Exception {
         rig.lines.writeByKey("in", "a", "v");
         catchUp(rig.start(

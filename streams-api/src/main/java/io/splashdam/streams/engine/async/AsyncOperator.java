@@ -127,9 +127,10 @@ public final class AsyncOperator implements DeferringOperator {
 
     @Override
     public void process(Row in) {
-        // The function may change the value on any thread, so the row is serialized first.
         Call call = new Call(in, place);
-        unstorable += call.entry.serialize() ? 0 : 1;
+        // The function may change the value on any thread.
+        call.isUnstorable = !call.entry.freeze(() -> onUnstorable(call));
+        unstorable += call.isUnstorable ? 1 : 0;
         call.at(order.add(call, identity(in, call)));
         held++;
         begin();
@@ -141,6 +142,13 @@ public final class AsyncOperator implements DeferringOperator {
             // The wait may have consumed the wake-up of another operator.
             thread.wakeup();
         }
+    }
+
+    /** The commit now waits for the call, which may not have begun. */
+    private void onUnstorable(Call call) {
+        call.isUnstorable = true;
+        unstorable += call.isFinished ? 0 : 1;
+        thread.wakeup();
     }
 
     private @Nullable Object identity(Row in, Call call) {
@@ -293,7 +301,8 @@ public final class AsyncOperator implements DeferringOperator {
     }
 
     private void finish(Call call) {
-        unstorable -= call.entry.serialize() ? 0 : 1;
+        call.isFinished = true;
+        unstorable -= call.isUnstorable ? 1 : 0;
         call.entry.complete(() -> forward(call));
     }
 

@@ -34,6 +34,12 @@ final class Call implements CallMeter.OpenCall {
     long beganMs;
     int attempts;
 
+    /** True if a commit has to wait for this call. */
+    boolean isUnstorable;
+
+    /** True when only the order of the records can still delay the result. */
+    boolean isFinished;
+
     @Nullable
     Object result;
 

@@ -74,6 +74,20 @@ public final class WaitingFormat {
         return STANDARD.stream().map(Map.Entry::getValue);
     }
 
+    /** Returns true if {@link #write} has the same result at any later time, because nothing can change the key and the value. */
+    boolean canWriteLater(Row row) {
+        return isKept(row.key(), keys) && isKept(row.value(), values) && row.oldValue() == null;
+    }
+
+    private static boolean isKept(Field field, Side side) {
+        Object object = field.get();
+        return object == null
+                || object instanceof String
+                || object instanceof Long
+                || object instanceof Integer
+                || (side.codec(side.choose(object)) instanceof Codec<?> codec && codec.canKeep(object));
+    }
+
     /** Returns the bytes of a row, or null if no codec fits its key or value. */
     byte @Nullable [] write(Row row) {
         ByteSink into = new ByteSink(256);

@@ -137,6 +137,7 @@ public final class WaitingRecords {
         private boolean isSerialized;
         private byte @Nullable [] bytes;
         private byte @Nullable [] storedKey;
+        private Runnable ifUnstorable = () -> {};
 
         private Entry(Place place, Row row, Sequencer.@Nullable Ticket ticket) {
             this.place = place;
@@ -144,13 +145,33 @@ public final class WaitingRecords {
             this.ticket = ticket;
         }
 
+        /**
+         * Serializes the row before a function can change it. An immutable row is serialized only if it still waits at a commit.
+         *
+         * @param onUnstorable is called if a commit finds that the row cannot be stored
+         * @return false if that is known already
+         */
+        public boolean freeze(Runnable onUnstorable) {
+            if (mayStore() && place.format.canWriteLater(row)) {
+                ifUnstorable = onUnstorable;
+                return true;
+            }
+            return serialize();
+        }
+
+        private boolean mayStore() {
+            return isTransactional && place.isStorable && !stores.isEmpty();
+        }
+
         /** Serializes the row at the first call. Returns false if it cannot be stored. */
-        public boolean serialize() {
+        private boolean serialize() {
             if (!isSerialized) {
                 isSerialized = true;
-                byte[] written =
-                        isTransactional && place.isStorable && !stores.isEmpty() ? place.format.write(row) : null;
+                byte[] written = mayStore() ? place.format.write(row) : null;
                 bytes = written != null && written.length <= MAX_ENTRY_BYTES ? written : null;
+                if (bytes == null) {
+                    ifUnstorable.run();
+                }
             }
             return bytes != null;
         }
@@ -316,9 +337,11 @@ public final class WaitingRecords {
 
     /** Returns true if a commit has to wait. Until the commit, calls that it does not need are no longer started. */
     public boolean blocksCommit() {
-        boolean isBlocked = sequencer.waiting() > entriesInQueues
-                || (sequencer.hasExchanged() && !sequencer.isEmpty())
-                || !entries.stream().allMatch(Entry::serialize);
+        boolean isBlocked = sequencer.waiting() > entriesInQueues || (sequencer.hasExchanged() && !sequencer.isEmpty());
+        // Each operator has to learn of its records that cannot be stored, because it continues only their calls.
+        for (Entry entry : entries) {
+            isBlocked |= !entry.serialize();
+        }
         isDraining |= isBlocked;
         return isBlocked;
     }
