@@ -72,8 +72,9 @@ public final class CacheLimit {
         return loanBytes;
     }
 
+    /** Takes only as much of a loan as fits into the array of the entries. */
     public void setLoanBytes(long bytes) {
-        loanBytes = bytes;
+        loanBytes = Math.min(bytes, Math.max(0, MAX_BYTES - bytes()));
     }
 
     public long unwrittenBytes() {
