@@ -90,7 +90,6 @@ final class JoinTime {
     }
 
     void addWaiting(long timestampMs) {
-
         earliestWaitingMs = Math.min(earliestWaitingMs, timestampMs);
     }
 

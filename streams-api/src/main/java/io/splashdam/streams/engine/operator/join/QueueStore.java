@@ -91,7 +91,12 @@ final class QueueStore {
         end = null;
         try (StateCursor further = new PagedCursor(store, from)) {
             while (end == null && further.next()) {
-                copyToHead(further.key(), further.value());
+                if (headBytes + heapBytes(further.key(), further.value()) <= maxHeadBytes) {
+                    copyToHead(further.key(), further.value());
+                } else {
+                    // Adding the entry and removing it again would break a cursor that is open.
+                    end = further.key();
+                }
             }
         }
     }

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -49,6 +50,25 @@ class QueueStoreTest {
                 queue = new QueueStore(stores.store("waiting"));
             }
         }
+    }
+
+    @Test
+    void aSecondCursorLeavesTheFirstOneValidIfTheNextEntryDoesNotFit() {
+        var spec = new StoreSpec("waiting", ValueLayout.PLAIN, true);
+        var queue = new QueueStore(new StateStores(List.of(spec), new MemoryBackend(1), 4_000).store("waiting"));
+        queue.add(bytes(1), bytes(1));
+        queue.add(bytes(2), bytes(2));
+        queue.add(bytes(3), new byte[2_000]);
+
+        List<Integer> keys = new ArrayList<>();
+        try (StateCursor first = queue.all()) {
+            while (first.next()) {
+                keys.add(ByteBuffer.wrap(first.key()).getInt());
+                assertThat(entries(queue)).hasSize(3);
+            }
+        }
+
+        assertThat(keys).containsExactly(1, 2, 3);
     }
 
     private static List<Map.Entry<Integer, Integer>> entries(QueueStore queue) {
