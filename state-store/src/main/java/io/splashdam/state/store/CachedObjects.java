@@ -76,7 +76,7 @@ final class CachedObjects {
         if (object == null) {
             object = reader.read(
                     cache.arena(), cache.valueAt(slot) + prefixBytes, cache.valueLength(slot) - prefixBytes);
-            if (object != null) {
+            if (object != null && reader.isImmutable(object)) {
                 synchronized (cache) {
                     hold(slot, object, READ);
                 }

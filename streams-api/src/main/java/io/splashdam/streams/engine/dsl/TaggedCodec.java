@@ -342,6 +342,12 @@ public final class TaggedCodec implements CodecSerde<Object> {
     }
 
     @Override
+    public boolean isImmutable(Object read) {
+        return read instanceof String
+                || (types.contains(read.getClass()) && plain(read).isImmutable(read));
+    }
+
+    @Override
     public boolean canKeepAll(Class<?> type) {
         return type.isRecord() && types.contains(type) && form(type).plain.canKeepAll(type);
     }

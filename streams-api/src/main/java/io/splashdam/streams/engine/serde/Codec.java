@@ -158,6 +158,11 @@ public interface Codec<T> {
         return false;
     }
 
+    /** Returns true if nothing can change an object that this codec has read, so that a cache may return it again. */
+    default boolean isImmutable(Object read) {
+        return hasImmutableObjects() || whyConverted() == null;
+    }
+
     /** Returns true if this codec {@linkplain #canKeep can keep} each object of a class, unless it is too large to stay on the heap for long. */
     default boolean canKeepAll(Class<?> type) {
         return false;

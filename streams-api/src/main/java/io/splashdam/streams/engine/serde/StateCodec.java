@@ -56,6 +56,11 @@ record StateCodec<T>(Codec<T> inner, String store, boolean hasOldValues) impleme
     }
 
     @Override
+    public boolean isImmutable(Object read) {
+        return inner.isImmutable(read);
+    }
+
+    @Override
     public int maxKeptBytes(Class<?> type) {
         return inner.maxKeptBytes(type);
     }

@@ -36,7 +36,7 @@ public final class StoreValues implements ValueFormat {
         return codec;
     }
 
-    /** Returns true if the values are immutable, and {@link #get} usually converts nothing. */
+    /** Returns true if the store keeps immutable values as objects, so that {@link #get} usually does not convert them. */
     public boolean keepsObjects() {
         return keepsObjects;
     }
@@ -83,6 +83,11 @@ public final class StoreValues implements ValueFormat {
     @Override
     public @Nullable Object read(byte[] from, int at, int length) {
         return codec.deserialize(from, at, length);
+    }
+
+    @Override
+    public boolean isImmutable(Object read) {
+        return codec.isImmutable(read);
     }
 
     @Override

@@ -33,10 +33,14 @@ final class SharedLookup implements TableView.Lookup {
         if (!keepsObjects) {
             return found;
         }
-        if (value.object() == null) {
-            value.setObject(found.value().get());
+        Object object = value.object();
+        if (object == null) {
+            object = found.value().get();
+            if (object != null && valueSerde.isImmutable(object)) {
+                value.setObject(object);
+            }
         }
-        return found.withValue(value.object());
+        return found.withValue(object);
     }
 
     @Override

@@ -279,7 +279,7 @@ final class WindowedTable {
     /** Reads a {@linkplain #copyOfValue copy} again, because a function may have changed its object. */
     @Nullable
     Object valueAsStored(Field copy) {
-        return values.keepsObjects()
+        return copy.length() < 0
                 ? copy.get()
                 : Field.of(copy.copyOfBytes(), values.codec()).get();
     }
