@@ -19,6 +19,7 @@ import io.splashdam.streams.kstream.SessionWindows;
 import io.splashdam.streams.kstream.StreamJoined;
 import io.splashdam.streams.kstream.Suppressed;
 import io.splashdam.streams.kstream.TimeWindows;
+import io.splashdam.streams.pattern.Pattern;
 import io.splashdam.streams.serde.JsonSerde;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -49,6 +50,13 @@ class ChangedValueClassesIT {
         FIELDS
     }
 
+    /** These operators keep their records in the values of a store that has another serde. */
+    enum Waiting {
+        SILENT_FOR,
+        NOT_FOLLOWED_BY,
+        MATCH
+    }
+
     private final Splashdam log = Splashdam.inMemory(Map.of("num.partitions", "2"));
 
     /** The first value that each operator has found in its store during the last run. */
@@ -59,6 +67,7 @@ class ChangedValueClassesIT {
 
     private Form form = Form.JSON_SERDE;
     private boolean hasAllStores;
+    private @Nullable Waiting waiting;
     private String accepted = "";
     private int runs;
 
@@ -163,6 +172,16 @@ class ChangedValueClassesIT {
         assertThat(found).containsEntry("reduce", "Value[sum=3]");
     }
 
+    @ParameterizedTest
+    @EnumSource
+    void aDeclaredClassThatWaitsForATimerIsCompared(Waiting operator) throws Exception {
+        form = Form.TYPES;
+        waiting = operator;
+        run("record Value(long sum) {}", "{'sum':3}");
+
+        assertRefused("record Value(long total) {}", "Value has lost sum and gained total");
+    }
+
     private void assertRefused(String classes, String... reasons) {
         assertThatThrownBy(() -> run(classes, "{}"))
                 .hasMessageContaining("does not match its state")
@@ -196,6 +215,10 @@ class ChangedValueClassesIT {
                 .with("state.dir", directory.resolve("state"))
                 .with("create.missing.topics", true)
                 .with("state.changes.allow", accepted);
+        if (waiting != null) {
+            // The record then bypasses the queue.
+            config = config.with("late.records.wait.ms", 0);
+        }
         try (var app = new KafkaStreams(topology, config, Embedded.on(log))) {
             app.start();
             if (hasAllStores) {
@@ -219,7 +242,14 @@ class ChangedValueClassesIT {
         var builder = form == Form.JSON_SERDE ? new StreamsBuilder() : new StreamsBuilder().withTypes(type);
         Serde<Object> serde = form == Form.JSON_SERDE ? JsonSerde.of(type) : null;
         var values = read(builder, "values", type);
-        values.groupByKey().reduce(noting("reduce"), Materialized.with(TEXT, serde));
+        var grouped = values.groupByKey();
+        switch (waiting) {
+            case null -> grouped.reduce(noting("reduce"), Materialized.with(TEXT, serde));
+            case SILENT_FOR -> grouped.silentFor(HOUR);
+            case NOT_FOLLOWED_BY ->
+                grouped.notFollowedBy(values.filter((_, _) -> false).groupByKey(), HOUR);
+            case MATCH -> grouped.match(Pattern.begin("any", _ -> true).times(2).within(HOUR), _ -> "twice");
+        }
         if (hasAllStores) {
             addOtherStores(
                     values, read(builder, "held", type), builder.stream("lookups", Consumed.with(TEXT, TEXT)), serde);

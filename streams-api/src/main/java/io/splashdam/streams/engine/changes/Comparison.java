@@ -99,14 +99,15 @@ record Comparison(DeclaredState declared, StoredState stored, StateNames names) 
         StoreDefinition before = stored.definition(name);
         Set<String> lost = new TreeSet<>(before.types());
         lost.removeAll(store.definition().types());
-        return !lost.isEmpty() && mayHold(name, lost) ? Stream.of(StoreDefinition.TYPES) : Stream.empty();
+        return !lost.isEmpty() && mayHold(store, lost) ? Stream.of(StoreDefinition.TYPES) : Stream.empty();
     }
 
     /** Returns true if a store may have entries with one of some tags, or may still receive such records. */
-    private boolean mayHold(String storedName, Set<String> tags) {
-        return !stored.changelogs().contains(storedName)
+    private boolean mayHold(DeclaredState.Store store, Set<String> tags) {
+        List<String> holders = store.holders().stream().map(names::storedName).toList();
+        return !stored.changelogs().containsAll(holders)
                 || stored.usedRepartitions().stream().anyMatch(stored.hasUnread())
-                || stored.holdsClass().test(storedName, tags);
+                || holders.stream().anyMatch(each -> stored.holdsClass().test(each, tags));
     }
 
     /** Returns the changes of all stores whose entries another number of tasks has written. */
@@ -235,9 +236,8 @@ record Comparison(DeclaredState declared, StoredState stored, StateNames names) 
             hasOtherKeys |= changes.addAll(side.change(before, stored.schemas()).toList()) && side.isOfKeys();
         }
         if (store.classes() != null) {
-            String name = names.storedName(store.name());
             store.classes()
-                    .change(before, stored.schemas(), tags -> mayHold(name, tags))
+                    .change(before, stored.schemas(), tags -> mayHold(store, tags))
                     .forEach(changes::add);
         }
         if (changes.size() == others.size()) {

@@ -18,6 +18,7 @@ import io.splashdam.streams.engine.topology.CallSite;
 import io.splashdam.streams.engine.topology.KeyRoute;
 import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
+import io.splashdam.streams.engine.topology.RecordHolder;
 import io.splashdam.streams.engine.topology.SourceNode;
 import io.splashdam.streams.engine.topology.StoreSerdes;
 import io.splashdam.streams.engine.topology.SubTopology;
@@ -57,6 +58,7 @@ record DeclaredState(List<Store> stores, List<String> repartitions) {
      * @param topicsOfTask the topics directly before it, by their names in the topology
      * @param schemas of its keys and its values, as far as their serdes have one
      * @param classes of its values; null unless they are written as JSON
+     * @param holders the stores whose entries contain such values: this one, and those of timers or patterns
      * @param keys null unless they are written as JSON, have {@link KeyForms}, and outlast the process
      * @param isRoutedByKey true if the planner brings all records of its tasks to the entries with their keys
      */
@@ -71,6 +73,7 @@ record DeclaredState(List<Store> stores, List<String> repartitions) {
             List<String> topicsOfTask,
             List<StoreSchemas> schemas,
             @Nullable StoreClasses classes,
+            List<String> holders,
             @Nullable StoreKeys keys,
             boolean isRoutedByKey) {
         /** Returns how messages name it, such as {@code store of count (Pages.java:30)}. */
@@ -223,6 +226,7 @@ record DeclaredState(List<Store> stores, List<String> repartitions) {
                         subTopology.storesByKey().contains(spec.name()),
                         settings.serdes()),
                 StoreClasses.of(values(topology.storeSerdes(spec.name()), settings.serdes())),
+                holders(topology, subTopology, spec.name()),
                 storeKeys,
                 subTopology.storesByKey().contains(spec.name())
                         && subTopology.sources().stream()
@@ -230,6 +234,15 @@ record DeclaredState(List<Store> stores, List<String> repartitions) {
                         && !fields.getOrDefault(StoreDefinition.LOOKUPS, "").contains(Placement.PARTITIONER)
                         && !fields.getOrDefault(StoreDefinition.PLACEMENT, "").contains(Placement.PARTITIONER)
                         && writers.stream().noneMatch(node -> node.operator().isCustom()));
+    }
+
+    private static List<String> holders(ProcessorTopology topology, SubTopology subTopology, String store) {
+        return subTopology.stores().stream()
+                .map(StoreSpec::name)
+                .filter(each -> each.equals(store)
+                        || (topology.storeSerdes(each).value() instanceof RecordHolder holder
+                                && holder.storeOfRecords().equals(store)))
+                .toList();
     }
 
     private static @Nullable StoreKeys storeKeys(

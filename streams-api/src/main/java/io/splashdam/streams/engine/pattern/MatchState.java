@@ -2,6 +2,7 @@ package io.splashdam.streams.engine.pattern;
 
 import io.splashdam.state.ByteSink;
 import io.splashdam.streams.engine.operator.StoredRow;
+import io.splashdam.streams.engine.topology.RecordHolder;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -37,7 +38,7 @@ public record MatchState(
      * @param storeOfRecords the store whose serde writes the values of the events
      * @param pattern describes the pattern for which the events were kept
      */
-    public record StoreSerde(String storeOfRecords, String pattern) implements Serde<MatchState> {
+    public record StoreSerde(String storeOfRecords, String pattern) implements Serde<MatchState>, RecordHolder {
         @Override
         public Serializer<MatchState> serializer() {
             return (topic, state) -> {

@@ -8,7 +8,6 @@ import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.engine.app.AppThreads;
 import io.splashdam.streams.engine.app.Lifecycle;
 import io.splashdam.streams.engine.log.LogClient;
-import io.splashdam.streams.engine.pattern.MatchState;
 import io.splashdam.streams.engine.plan.TaskPlan;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.serde.Codecs;
@@ -19,7 +18,7 @@ import io.splashdam.streams.engine.stores.ProvidedStores;
 import io.splashdam.streams.engine.stores.ProvidedWindows;
 import io.splashdam.streams.engine.stores.QuerySettings;
 import io.splashdam.streams.engine.stores.SharedStore;
-import io.splashdam.streams.engine.timer.KeyTimers;
+import io.splashdam.streams.engine.topology.RecordHolder;
 import io.splashdam.streams.engine.topology.SubTopology;
 import io.splashdam.streams.kstream.internals.WindowSize;
 import io.splashdam.streams.state.ReadOnlyKeyValueStore;
@@ -70,11 +69,9 @@ public final class AppQueries {
                 owner(name),
                 keyCodec(name),
                 valueCodec(name),
-                switch (app.topology().storeSerdes(name).value()) {
-                    case KeyTimers.StoreSerde timers -> valueCodec(timers.storeOfRecords());
-                    case MatchState.StoreSerde matches -> valueCodec(matches.storeOfRecords());
-                    case null, default -> null;
-                },
+                app.topology().storeSerdes(name).value() instanceof RecordHolder holder
+                        ? valueCodec(holder.storeOfRecords())
+                        : null,
                 windowSize,
                 QuerySettings.defaultLevel(config.given()));
     }

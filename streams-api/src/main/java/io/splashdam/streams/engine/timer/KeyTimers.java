@@ -2,6 +2,7 @@ package io.splashdam.streams.engine.timer;
 
 import io.splashdam.state.ByteSink;
 import io.splashdam.streams.engine.operator.StoredRow;
+import io.splashdam.streams.engine.topology.RecordHolder;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -82,7 +83,7 @@ public record KeyTimers(List<Timer> timers, long further, long nextNumber) {
     }
 
     /** Reads and writes the store of timers. */
-    public static final class StoreSerde implements Serde<KeyTimers> {
+    public static final class StoreSerde implements Serde<KeyTimers>, RecordHolder {
         private final String storeOfRecords;
 
         /** @param storeOfRecords the store whose serde writes the values of the waiting records */
@@ -90,6 +91,7 @@ public record KeyTimers(List<Timer> timers, long further, long nextNumber) {
             this.storeOfRecords = storeOfRecords;
         }
 
+        @Override
         public String storeOfRecords() {
             return storeOfRecords;
         }
