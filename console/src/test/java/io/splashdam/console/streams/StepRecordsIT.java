@@ -146,6 +146,9 @@ class StepRecordsIT {
         try (Browser browser = Browser.open(api.console(), "streams/shop/stores?store=quiet-timers&key=ann")) {
             browser.see("silence").see("2026-03-03T10:00:00Z");
         }
+        try (Browser browser = Browser.open(api.console(), "streams/shop?step=node:quiet")) {
+            browser.click("View store").see("2026-03-03T10:00:00Z");
+        }
     }
 
     private static void awaitApplication(Api api) {

@@ -46,7 +46,7 @@ function Details({ application, isChosen, diagnosis, calls, frames, conversions,
   const shownTopic = step.method === 'repartition' || !topic ? inputs[0]?.topic : topic
   // Generated names are long. The screen of the stores lists the others too.
   const [shortest] = stores.toSorted((a, b) => a.length - b.length)
-  const store = step.method === 'notFollowedBy' ? stores.find(name => name.endsWith('-timers')) : shortest
+  const store = ['notFollowedBy', 'silentFor'].includes(step.method) ? stores.find(name => name.endsWith('-timers')) : shortest
   return html`<aside class=${diagnosis && 'slow'}>
     ${isChosen && html`<button class="close" aria-label="Close" onClick=${() => setParams({ step: null })}>✕</button>`}
     <h2>${step.name}</h2>
