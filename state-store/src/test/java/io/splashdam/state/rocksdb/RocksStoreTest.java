@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.splashdam.state.StateBackend;
+import io.splashdam.state.StateCursor;
 import io.splashdam.state.StateException;
 import io.splashdam.state.StoreFormat;
 import io.splashdam.state.StoreSpec;
@@ -62,6 +63,40 @@ class RocksStoreTest {
                 .close();
 
         assertThat(wereOpen).containsExactly(true, true);
+    }
+
+    @ParameterizedTest(name = "flushed: {0}")
+    @ValueSource(booleans = {false, true})
+    void aRangeMayBeEmptyOrInvertedAndItsBoundsMayContainZeros(boolean isFlushed) {
+        List<byte[]> keys = List.of(new byte[0], new byte[1], new byte[2], new byte[] {0, 1}, new byte[] {-1});
+        try (StateStores stores = open(temp, 1 << 20)) {
+            RawStore store = stores.store("a");
+            keys.forEach(key -> store.put(key, key));
+            stores.commit(Map.of("a", 1L));
+            stores.write();
+            if (isFlushed) {
+                stores.flush();
+            }
+            for (int from = 0; from < keys.size(); from++) {
+                for (int to = 0; to < keys.size(); to++) {
+                    List<byte[]> expected = keys.subList(from, Math.max(from, to));
+                    assertThat(keysOf(store.range(keys.get(from), keys.get(to))))
+                            .containsExactlyElementsOf(expected);
+                    assertThat(keysOf(store.reverseRange(keys.get(from), keys.get(to))))
+                            .containsExactlyElementsOf(expected.reversed());
+                }
+            }
+        }
+    }
+
+    private static List<byte[]> keysOf(StateCursor cursor) {
+        List<byte[]> keys = new ArrayList<>();
+        try (cursor) {
+            while (cursor.next()) {
+                keys.add(cursor.key());
+            }
+        }
+        return keys;
     }
 
     /** Repeat one: {@code mvn -pl state-store test -Dtest=RocksStoreTest}; the seed is in the test's name. */

@@ -200,6 +200,28 @@ class TimersIT {
         assertThat(alerts()).hasSize(2);
     }
 
+    /** The changelog of the states has no record. */
+    @Test
+    @Tag("soak")
+    void silencesOutlastARescaleAndARollback(@TempDir Path savepoints) throws Exception {
+        PipelineBuilder definition = pipeline(builder ->
+                input(builder, "orders").silentFor(Duration.ofHours(1)).to("alerts"));
+        List<String> keys = List.of("a", "b", "c", "d", "e", "f", "g", "h");
+        write(keys.stream().map(key -> new Event("orders", key, FIRST_DAY_MS)).toList());
+        run(definition, new RunOptions());
+
+        whileStopped(definition, pipeline -> pipeline.rescale(8));
+        whileStopped(definition, pipeline -> pipeline.savepoint(savepoints.resolve("first")));
+        whileStopped(definition, pipeline -> pipeline.rollback(savepoints.resolve("first")));
+        write(List.of(new Event("orders", "later", FIRST_DAY_MS + 2 * HOUR_MS)));
+        run(definition, new RunOptions());
+
+        assertThat(alerts())
+                .isEqualTo(keys.stream()
+                        .map(key -> key + "@" + (FIRST_DAY_MS + HOUR_MS))
+                        .toList());
+    }
+
     @Test
     void aShorterSilenceAppliesFromTheNextRecordOfAKey() throws Exception {
         Function<Duration, PipelineBuilder> silence = duration ->
