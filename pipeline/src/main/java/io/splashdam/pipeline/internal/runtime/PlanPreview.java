@@ -1,7 +1,5 @@
 package io.splashdam.pipeline.internal.runtime;
 
-import io.splashdam.pipeline.PipelineException;
-import io.splashdam.pipeline.PipelineException.Reason;
 import io.splashdam.pipeline.PipelinePlan;
 import io.splashdam.pipeline.PipelinePlan.State;
 import io.splashdam.pipeline.PipelinePlan.Storage;
@@ -9,6 +7,7 @@ import io.splashdam.pipeline.PipelinePlan.Tasks;
 import io.splashdam.pipeline.Recalculation;
 import io.splashdam.pipeline.internal.graph.PartGraph;
 import io.splashdam.streams.engine.app.StartPreview;
+import io.splashdam.streams.engine.plan.StartFailure;
 import io.splashdam.streams.engine.remedy.Remedy;
 import io.splashdam.streams.errors.StreamsException;
 import java.util.List;
@@ -77,7 +76,7 @@ final class PlanPreview {
     static void throwConflicts(PartGraph parts, List<StartPreview> previews, Remedy remedy) {
         String conflicts = explainConflicts(parts, previews, remedy);
         if (!conflicts.isEmpty()) {
-            throw new PipelineException(Reason.CONFLICT, conflicts);
+            throw Failures.convert(new StartFailure(StartFailure.Kind.CHANGED_STATE, conflicts));
         }
     }
 
