@@ -239,6 +239,7 @@ record DeclaredState(List<Store> stores, List<String> repartitions) {
     private static List<String> holders(ProcessorTopology topology, SubTopology subTopology, String store) {
         return subTopology.stores().stream()
                 .map(StoreSpec::name)
+                .filter(topology.storeNames()::contains)
                 .filter(each -> each.equals(store)
                         || (topology.storeSerdes(each).value() instanceof RecordHolder holder
                                 && holder.storeOfRecords().equals(store)))
