@@ -44,6 +44,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.zip.CRC32C;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringSerializer;
@@ -53,6 +54,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Repairs a record that has failed behind a repartitioning and a join, without the console of a broker. */
 class PipelineLettersIT {
@@ -134,8 +137,21 @@ class PipelineLettersIT {
         }
     }
 
-    @Test
-    void aRollbackReopensTheLettersThatWereOpenAtTheSavepoint() throws Exception {
+    /** Removes what format 4 has added to a savepoint. */
+    private static void convertToFormat3(Path savepoint) throws IOException {
+        Path file = savepoint.resolve("manifest");
+        var manifest =
+                (ObjectNode) JsonMapper.shared().readTree(Files.readString(file).split("\n", 3)[2]);
+        assertThat(manifest.remove("letter_ends")).isNotNull();
+        assertThat(manifest.withObjectProperty("topic_ids").remove(LETTERS)).isNotNull();
+        var checksum = new CRC32C();
+        checksum.update(manifest.toString().getBytes(UTF_8));
+        Files.writeString(file, "splashdam savepoint 3\n" + Long.toHexString(checksum.getValue()) + "\n" + manifest);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aRollbackReopensTheLettersThatWereOpenAtTheSavepoint(boolean hasFormat3) throws Exception {
         Path shops = Files.writeString(temp.resolve("shops.csv"), "id,city\na,Oslo\n");
         Path orders = Files.writeString(temp.resolve("orders.csv"), "id,shop,cents\n1,a,100\n2,a,-30\n");
         Path savepoint = temp.resolve("savepoint");
@@ -154,6 +170,9 @@ class PipelineLettersIT {
             };
             assertThat(sumAfterRun(program)).isEqualTo(100L);
             stopped.accept(pipeline -> pipeline.savepoint(savepoint));
+            if (hasFormat3) {
+                convertToFormat3(savepoint);
+            }
             Files.writeString(orders, "3,a,-5\n", StandardOpenOption.APPEND);
             assertThat(sumAfterRun(program)).isEqualTo(100L);
             isCorrected = true;
