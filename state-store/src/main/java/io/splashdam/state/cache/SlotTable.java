@@ -127,6 +127,16 @@ public abstract sealed class SlotTable permits StoreCache {
         readAhead(expected, 0, expectedCount);
     }
 
+    /** Returns the number of keys of the last {@link #expect}. */
+    public int expectedCount() {
+        return expectedCount;
+    }
+
+    /** Returns the likely slot of one of these keys. */
+    public int expectedSlot(int index) {
+        return expected[index];
+    }
+
     /** Returns the first slot with the hash of a key, or a new one. Comparing the keys would wait for memory. */
     private int likelySlot(int hash, byte[] bytes, int at, int length) {
         int mask = table.length - 1;

@@ -19,6 +19,7 @@ final class BackendLookup {
     private final WrittenTimes written;
     private byte[][] lookupKeys = new byte[16][];
     private byte[] @Nullable [] lookupValues = new byte[16][];
+    private long loadedKeys;
 
     BackendLookup(StoreShape shape, int index, StateBackend backend, StoreCache cache, CacheLimit limit) {
         this.shape = shape;
@@ -75,6 +76,12 @@ final class BackendLookup {
             load(from, Math.min(MULTI_GET_KEYS, count - from));
         }
         cache.clearUnknown();
+        loadedKeys += count;
+    }
+
+    /** Returns how many keys {@link #load} has looked up. */
+    long loadedKeys() {
+        return loadedKeys;
     }
 
     private void load(int from, int count) {

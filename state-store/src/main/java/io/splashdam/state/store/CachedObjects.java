@@ -62,6 +62,10 @@ final class CachedObjects {
 
     private @Nullable Class<?> lastClass;
 
+    /** Without this result, the compiler would remove the reads. */
+    @SuppressWarnings("UnusedVariable")
+    private int prefetchedSum;
+
     CachedObjects(StoreCache cache, CacheLimit limit, StoreSegments segments, int prefixBytes) {
         this.cache = cache;
         this.limit = limit;
@@ -86,6 +90,16 @@ final class CachedObjects {
         return object;
     }
 
+    /** Reads the objects of the expected slots, so that the processor waits for all their cache misses at the same time. */
+    void prefetchExpected() {
+        int sum = 0;
+        for (int i = 0; heldCount > 0 && i < cache.expectedCount(); i++) {
+            int slot = cache.expectedSlot(i);
+            sum += slot < objects.length && objects[slot] instanceof Record ? 1 : 0;
+        }
+        prefetchedSum = sum;
+    }
+
     /** Returns the object that has been put into a slot, or null if its bytes have another source. */
     @Nullable
     Object source(int slot) {
@@ -96,6 +110,8 @@ final class CachedObjects {
         return (long) LONG.get(cache.arena(), cache.valueAt(slot));
     }
 
+    // References are written only if they change, because the garbage collector has to track each write.
+    @SuppressWarnings("ReferenceEquality")
     void put(int slot, long timestampMs, Object object, ValueFormat writer) {
         int oldLength = cache.valueLength(slot);
         if (oldLength < 0) {
@@ -106,7 +122,9 @@ final class CachedObjects {
             maxObjectBytes = Math.max(maxObjectBytes, writer.maxBytes(lastClass));
         }
         synchronized (cache) {
-            format = writer;
+            if (format != writer) {
+                format = writer;
+            }
             int at = cache.reserve(slot, Math.max(oldLength, prefixBytes));
             if (prefixBytes > 0) {
                 LONG.set(cache.arena(), at, timestampMs);

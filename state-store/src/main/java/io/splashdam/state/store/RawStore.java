@@ -343,6 +343,7 @@ public final class RawStore {
     public void readAhead(byte[] bytes, int[] at, int[] lengths, int from, int to) {
         cache.expect(bytes, at, lengths, from, from + Math.min(to - from, readAheadLimit()));
         load();
+        objects.prefetchExpected();
     }
 
     /** Does what {@link #readAhead} does for keys that are all written next, and so need no lookup in the backend. */
@@ -560,8 +561,8 @@ public final class RawStore {
         return new RestoredEntries(index, limit);
     }
 
-    boolean exceedsCache() {
-        return cache.hasBeenTrimmed();
+    long missedKeys() {
+        return cache.hasBeenTrimmed() ? lookup.loadedKeys() : 0;
     }
 
     WriteBack writeBack() {

@@ -50,7 +50,6 @@ public final class StateStores implements AutoCloseable {
 
     private long committedMs = StateBackend.NO_TIME;
     private boolean isCommitting;
-    private boolean exceedCaches;
 
     /** Creates the stores with a cache of a {@linkplain CacheSize#fixed fixed} size. */
     public StateStores(List<StoreSpec> specs, StateBackend backend, long maxCacheBytes) {
@@ -123,9 +122,13 @@ public final class StateStores implements AutoCloseable {
         return writeBacks;
     }
 
-    /** Returns true if the cache of a store has had to drop entries that the backend still has. */
-    public boolean exceedCaches() {
-        return exceedCaches;
+    /** Returns how many keys have been looked up in the backend, for those stores whose caches have had to drop entries. */
+    public long missedKeys() {
+        long keys = 0;
+        for (RawStore store : stores) {
+            keys += store.missedKeys();
+        }
+        return keys;
     }
 
     /**
@@ -262,7 +265,6 @@ public final class StateStores implements AutoCloseable {
             positions.remove(store.name());
             store.writeBack().onWritten();
         }
-        exceedCaches = stores.stream().anyMatch(RawStore::exceedsCache);
         if (hasExternal() && !hasUncommitted()) {
             externals.values().forEach(ExternalStore::flush);
         }

@@ -8,6 +8,7 @@ import io.splashdam.broker.record.RecordView;
 import io.splashdam.streams.engine.log.SourceBatch;
 import io.splashdam.streams.engine.operator.Column;
 import io.splashdam.streams.engine.operator.RecordBatch;
+import io.splashdam.streams.engine.order.PositionHeader;
 import io.splashdam.streams.engine.source.LineHeader;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -26,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 final class BatchDecoder {
     private static final ByteBuffer EMPTY = ByteBuffer.allocate(0);
     private static final byte[] LINE_KEY = LineHeader.KEY.getBytes(StandardCharsets.UTF_8);
+    private static final byte[] POSITION_KEY = PositionHeader.KEY.getBytes(StandardCharsets.UTF_8);
 
     /** The batches that follow a larger one are not decoded ahead. */
     static final int MAX_AHEAD_BYTES = 1 << 20;
@@ -158,15 +160,25 @@ final class BatchDecoder {
             add(records.values(), slices.valuePosition(i) + shift, slices.valueBytes(i));
             bytes += Math.max(0, slices.keyBytes(i)) + Math.max(0, slices.valueBytes(i));
             records.endRow(slices.timestampMs(i), firstOrigin + i);
-            int lineAt = slices.positionOfOnlyHeader(i, LINE_KEY);
-            int lineLength = slices.endPosition(i) - lineAt;
-            if (lineAt >= 0 && LineHeader.isOfLaterRow(array, lineAt + shift, lineLength)) {
-                records.setLastLine(lineAt + shift, lineLength);
-            } else {
-                records.setLastHeaders(slices.headers(i, RecordHeader::new));
-            }
+            addHeaders(records, i, array, shift);
         }
         return bytes;
+    }
+
+    /** Gives the last row the headers of a slice. A line or a position as the only header needs no objects. */
+    private void addHeaders(RecordBatch records, int index, byte[] array, int shift) {
+        int end = slices.endPosition(index);
+        int at = slices.positionOfOnlyHeader(index, LINE_KEY);
+        if (at >= 0 && LineHeader.isOfLaterRow(array, at + shift, end - at)) {
+            records.setLastLine(at + shift, end - at);
+            return;
+        }
+        at = slices.positionOfOnlyHeader(index, POSITION_KEY);
+        if (at >= 0 && PositionHeader.isPosition(array, at + shift, end - at)) {
+            records.setLastPosition(at + shift, end - at);
+        } else {
+            records.setLastHeaders(slices.headers(index, RecordHeader::new));
+        }
     }
 
     /** Reads a batch that is compacted or damaged, or whose timestamps are far apart. */

@@ -10,7 +10,6 @@ import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.order.Position;
 import io.splashdam.streams.engine.order.PositionHeader;
 import io.splashdam.streams.engine.order.TimedPosition;
-import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -47,7 +46,7 @@ record UnreadRows(Map<Integer, InputRows> commits, RowReceiver next) implements 
                     .<Header>map(each -> new RecordHeader(each.key(), each.value()))
                     .toList();
             if (block.kind().hasPositions()) {
-                timedPosition.read(ByteBuffer.wrap(block.bytes()).position(block.timedPositionAt()));
+                timedPosition.read(block.bytes(), block.timedPositionAt());
                 headers = PositionHeader.add(headers, block.writer(), timedPosition, new ByteSink(64));
             }
             if (Origin.offsetOfRow(offset, index) >= firstRow) {

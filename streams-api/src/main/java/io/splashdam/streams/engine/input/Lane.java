@@ -2,6 +2,7 @@ package io.splashdam.streams.engine.input;
 
 import io.splashdam.streams.engine.log.SourceBatch;
 import io.splashdam.streams.engine.operator.Origin;
+import io.splashdam.streams.engine.operator.RecordBatch;
 import io.splashdam.streams.engine.operator.TaskProgress;
 import io.splashdam.streams.engine.order.InputOrder;
 import io.splashdam.streams.engine.order.Merge;
@@ -107,8 +108,7 @@ final class Lane implements Merge.Input {
         /** Reads the timed position that its writer has given a record. Returns false if it has none. */
         default boolean readTimedPosition(int index, TimedPosition into) {
             int partition = batch().partition().partition();
-            return PositionHeader.read(batch().records().otherHeaders(index), partition, into)
-                    != PositionHeader.NO_WRITER;
+            return batch().records().readPosition(index, partition, into) != PositionHeader.NO_WRITER;
         }
 
         /** Returns the number of a record among all rows of the partition. The index may be the number of records. */
@@ -293,7 +293,8 @@ final class Lane implements Merge.Input {
             updateClockIfEmpty();
             return false;
         }
-        long logTimestampMs = slice.batch().records().timestampMs(index);
+        RecordBatch records = slice.batch().records();
+        long logTimestampMs = records.timestampMs(index);
         nextTimestampMs = sharesInput ? logTimestampMs : slice.read(index);
         boolean confirmsLast = isTentative
                 && Outliers.isConfirmed(
@@ -305,8 +306,8 @@ final class Lane implements Merge.Input {
             throw new IllegalStateException("Expected a position at offset "
                     + slice.batch().offset(index) + " of " + queue.partition() + ", but found none");
         }
-        long snapshotMs = mayHaveSnapshotRows
-                ? SnapshotHeader.timeMs(slice.batch().records().otherHeaders(index), isTable)
+        long snapshotMs = mayHaveSnapshotRows && records.hasOtherHeaders(index)
+                ? SnapshotHeader.timeMs(records.otherHeaders(index), isTable)
                 : SnapshotHeader.NONE;
         ReplayTimes.Range replayed = packed == null ? queue.context().replayRange(slice.batch(), index) : null;
         if (replayed != null && replayed.rule() == ReplayTimes.Rule.EXACTLY) {

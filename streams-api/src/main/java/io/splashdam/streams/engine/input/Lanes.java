@@ -5,7 +5,6 @@ import io.splashdam.streams.engine.log.SourceBatch;
 import io.splashdam.streams.engine.operator.RecordBatch;
 import io.splashdam.streams.engine.operator.TaskProgress;
 import io.splashdam.streams.engine.order.Position;
-import io.splashdam.streams.engine.order.PositionHeader;
 import io.splashdam.streams.engine.order.TimedPosition;
 import java.util.Collection;
 import java.util.HashMap;
@@ -148,7 +147,7 @@ final class Lanes {
         }
         long writer = writerOf(records, 0, partition);
         for (int index = 1; index < records.count(); index++) {
-            if (writerOf(records, index, partition) != writer) {
+            if (!records.continuesWriter(index) && writerOf(records, index, partition) != writer) {
                 return null;
             }
         }
@@ -157,7 +156,7 @@ final class Lanes {
 
     private long writerOf(RecordBatch records, int index, int partition) {
         RowBlock block = isPacked ? PackedInput.blockOf(records, index) : null;
-        return block == null ? PositionHeader.read(records.otherHeaders(index), partition, ignored) : block.writer();
+        return block == null ? records.readPosition(index, partition, ignored) : block.writer();
     }
 
     /**

@@ -8,7 +8,6 @@ import io.splashdam.streams.engine.operator.RecordBatch;
 import io.splashdam.streams.engine.order.TimedPosition;
 import io.splashdam.streams.engine.plan.StartFailure;
 import io.splashdam.streams.engine.task.TaskInput;
-import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
@@ -35,7 +34,6 @@ final class PackedInput implements Lane.Slice {
     private boolean isBlock;
 
     // The timed positions are decoded one after the other, when their rows are next.
-    private ByteBuffer timedPositions = ByteBuffer.allocate(0);
     private int[] timedPositionsAt = new int[1];
     private int decodedTimedPositions;
     private @Nullable TimedPosition decodedInto;
@@ -122,7 +120,6 @@ final class PackedInput implements Lane.Slice {
                     + ", but the topology now reads values; let the earlier topology process them first");
         } else {
             into.borrow(block.bytes());
-            timedPositions = ByteBuffer.wrap(block.bytes());
             decodedTimedPositions = 0;
             while (block.nextRow()) {
                 addTimedPosition(block, into.count());
@@ -183,7 +180,7 @@ final class PackedInput implements Lane.Slice {
             into.clear();
         }
         while (decodedTimedPositions <= index) {
-            into.read(timedPositions.position(timedPositionsAt[decodedTimedPositions++]));
+            into.read(rows.records().values().bytes(), timedPositionsAt[decodedTimedPositions++]);
         }
         return true;
     }

@@ -295,7 +295,7 @@ public final class RecordQueue {
     }
 
     private void findSnapshots(RecordBatch records) {
-        for (int row = 0; row < records.count(); row++) {
+        for (int row = 0; row < records.endOfOtherHeaders(); row++) {
             Snapshot snapshot = SnapshotHeader.snapshot(records.otherHeaders(row));
             if (snapshot != null) {
                 context.onSnapshot(snapshot);

@@ -196,14 +196,18 @@ final class ScannedInput {
     void scan(SourceBatch batch) {
         RecordBatch records = batch.records();
         long[] knownMs = readTimes(batch);
+        long writer = PositionHeader.NO_WRITER;
+        long ofLaneMs = TaskProgress.NONE;
         for (int index = 0; index < records.count(); index++) {
-            long writer = order.writers().isEmpty()
-                    ? PositionHeader.NO_WRITER
-                    : PositionHeader.read(
-                            records.otherHeaders(index), partition().partition(), ignored);
+            if (index == 0 || !records.continuesWriter(index)) {
+                writer = order.writers().isEmpty()
+                        ? PositionHeader.NO_WRITER
+                        : records.readPosition(index, partition().partition(), ignored);
+                ofLaneMs = order.hasLogicalTime(writer) ? logicalTimesMs.applyAsLong(writer) : TaskProgress.NONE;
+            }
             long offset = batch.offset(index);
-            Snapshot snapshot = SnapshotHeader.snapshot(records.otherHeaders(index));
-            if (snapshot != null) {
+            boolean hasHeaders = records.hasOtherHeaders(index);
+            if (hasHeaders && SnapshotHeader.snapshot(records.otherHeaders(index)) instanceof Snapshot snapshot) {
                 hold.onScannedSnapshot(offset, snapshot);
             }
             long timestampMs = records.timestampMs(index);
@@ -215,11 +219,12 @@ final class ScannedInput {
             if (!advancesTime(timestampMs)) {
                 continue;
             }
-            if (!order.extractsTimestamps()
+            if (hasHeaders
+                    && !order.extractsTimestamps()
                     && SnapshotHeader.timeMs(records.otherHeaders(index), order.kind() == InputOrder.Kind.TABLE) >= 0) {
                 hold.onScannedRow(offset, timestampMs);
             } else {
-                hold.onScanned(writer, offset, timestampMs, leastMs(writer, batch, index));
+                hold.onScanned(writer, offset, timestampMs, leastMs(ofLaneMs, batch, index));
             }
         }
         hold.onScannedTo(batch.nextOffset());
@@ -255,8 +260,7 @@ final class ScannedInput {
     }
 
     /** Returns the logical time that the processed records of its lane or a replay give a record. */
-    private long leastMs(long writer, SourceBatch batch, int index) {
-        long ofLaneMs = order.hasLogicalTime(writer) ? logicalTimesMs.applyAsLong(writer) : TaskProgress.NONE;
+    private long leastMs(long ofLaneMs, SourceBatch batch, int index) {
         ReplayTimes.Range replayed = context.replayRange(batch, index);
         return replayed == null
                 ? ofLaneMs

@@ -55,6 +55,7 @@ public final class Origin {
     private int lineAt;
     private int lineLength = -1;
     private boolean isFirstRow;
+    private boolean hasAmbiguousNumber;
 
     private Origin(Origin position, @Nullable Field key, @Nullable Field value, @Nullable String id) {
         this(position.partition, key, value, id);
@@ -66,7 +67,7 @@ public final class Origin {
         this.inputHeader = position.inputHeader;
         this.sourceValue = position.sourceValue;
         if (position.hasLine()) {
-            setLine(position.copyOfLine(), 0, position.lineLength, position.isFirstRow);
+            setLine(position.copyOfLine(), 0, position.lineLength, position.isFirstRow, position.hasAmbiguousNumber);
         }
     }
 
@@ -137,25 +138,28 @@ public final class Origin {
         if (value == null) {
             lineLength = -1;
             isFirstRow = false;
+            hasAmbiguousNumber = false;
         } else {
-            setLine(value, 0, value.length, LineHeader.isFirstRow(value, 0, value.length));
+            boolean isAmbiguous = LineHeader.hasAmbiguousNumber(value, 0, value.length);
+            setLine(value, 0, value.length, LineHeader.isFirstRow(value, 0, value.length), isAmbiguous);
         }
     }
 
     /** Sets the value of {@link #line} without copying it. */
-    void setLine(byte[] bytes, int at, int length, boolean isFirst) {
+    void setLine(byte[] bytes, int at, int length, boolean isFirst, boolean isAmbiguous) {
         if (lineBytes != bytes) {
             lineBytes = bytes;
         }
         lineAt = at;
         lineLength = length;
         isFirstRow = isFirst;
+        hasAmbiguousNumber = isAmbiguous;
     }
 
     /** Takes the line of another origin, if that has one. It is valid as long as the other one. */
     public void takeLine(Origin other) {
         if (other.hasLine()) {
-            setLine(other.lineBytes, other.lineAt, other.lineLength, other.isFirstRow);
+            setLine(other.lineBytes, other.lineAt, other.lineLength, other.isFirstRow, other.hasAmbiguousNumber);
         }
     }
 
@@ -170,7 +174,7 @@ public final class Origin {
 
     /** See {@link LineHeader#withAmbiguousNumber}. */
     public boolean hasAmbiguousNumber() {
-        return LineHeader.hasAmbiguousNumber(lineBytes, lineAt, lineLength);
+        return hasAmbiguousNumber;
     }
 
     void addLineTo(Column lines) {

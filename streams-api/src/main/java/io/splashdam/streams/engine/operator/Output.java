@@ -24,6 +24,9 @@ public final class Output {
     private int excludedChild = -1;
     private @Nullable Interceptor interceptor;
 
+    /** The only child, if it gets each record at once and unchanged. */
+    private @Nullable Child direct;
+
     /** @param isGuarded true if the {@link #failureHandler} handles the operator's exceptions */
     private record Child(
             String name,
@@ -72,6 +75,12 @@ public final class Output {
         }
         children = Arrays.copyOf(children, children.length + 1);
         children[children.length - 1] = new Child(name, operator, childMeter, isGuarded, edge);
+        findDirect();
+    }
+
+    private void findDirect() {
+        boolean isDirect = children.length == 1 && children[0].edge == null && excludedChild < 0 && interceptor == null;
+        direct = isDirect ? children[0] : null;
     }
 
     /**
@@ -90,9 +99,11 @@ public final class Output {
                 .filter(child -> kept.contains(child.name) || child.name.equals(excludedName))
                 .toArray(Child[]::new);
         excludedChild = excludedName == null ? excluded : indexOf(excludedName);
+        findDirect();
         return () -> {
             children = all;
             excludedChild = excluded;
+            findDirect();
         };
     }
 
@@ -109,6 +120,7 @@ public final class Output {
     /** Sets the receiver of everything that is forwarded from now on. */
     public void setInterceptor(Interceptor receiver) {
         interceptor = receiver;
+        findDirect();
     }
 
     /** Lets a function run before and after the children process a record. The function must run the action once. */
@@ -129,6 +141,7 @@ public final class Output {
                 }
             }
         };
+        findDirect();
     }
 
     /** Runs code of this output's operator that may forward records, but is not called by a method of {@link Operator}. */
@@ -173,9 +186,10 @@ public final class Output {
      * @throws OperatorFailure if an operator, or the user's code in it, throws an exception
      */
     public void forward(Row row) {
-        if (children.length == 1 && excludedChild < 0 && interceptor == null && meter.probe() == null) {
+        Child only = direct;
+        if (only != null && meter.probe() == null) {
             meter.onForwarded();
-            deliver(row, children[0], null);
+            process(row, only, null);
         } else {
             forward(row, ALL_CHILDREN);
         }

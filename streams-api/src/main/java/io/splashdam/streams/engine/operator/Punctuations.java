@@ -112,6 +112,11 @@ public final class Punctuations {
         return expirations;
     }
 
+    /** Returns true if stream time can make a punctuation or an expiration due. */
+    public boolean hasStreamTimeActions() {
+        return !byStreamTime.isEmpty() || !expirations.isEmpty();
+    }
+
     /** Runs the punctuations that are due at a stream time. Returns true if there were any. */
     public boolean runByStreamTime(long streamTimeMs) {
         return streamTimeMs != TaskProgress.NONE && run(byStreamTime, null, streamTimeMs);

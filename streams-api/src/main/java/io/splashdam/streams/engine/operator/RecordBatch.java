@@ -1,6 +1,8 @@
 package io.splashdam.streams.engine.operator;
 
 import io.splashdam.state.ByteSink;
+import io.splashdam.streams.engine.order.PositionHeader;
+import io.splashdam.streams.engine.order.TimedPosition;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.source.LineHeader;
 import java.util.ArrayList;
@@ -33,7 +35,13 @@ public final class RecordBatch {
      */
     private final Column lines = new Column(this);
 
-    private final List<List<Header>> headers = new ArrayList<>(0);
+    /** The same for the values of {@link PositionHeader}s, which each row between two applications of a pipeline has. */
+    private final Column positions = new Column(this);
+
+    /** False if no row of {@link #lines} has an {@linkplain LineHeader#withAmbiguousNumber ambiguous number}. */
+    private boolean hasAmbiguousLines;
+
+    private final List<@Nullable List<Header>> headers = new ArrayList<>(0);
     private byte @Nullable [] borrowed;
     private long[] timestampsMs = {};
     private int[] origins = {};
@@ -49,12 +57,19 @@ public final class RecordBatch {
     public void copyFrom(RecordBatch from) {
         clear();
         count = from.count;
-        int end = Math.max(from.lines.end(), Math.max(from.keys.end(), from.values.end()));
-        int start = Math.min(Math.min(end, from.lines.start()), Math.min(from.keys.start(), from.values.start()));
+        int start = Integer.MAX_VALUE;
+        int end = 0;
+        for (Column column : List.of(from.keys, from.values, from.lines, from.positions)) {
+            start = Math.min(start, column.start());
+            end = Math.max(end, column.end());
+        }
+        start = Math.min(start, end);
         own.write(from.bytes(), start, end - start);
         keys.copyFrom(from.keys, -start);
         values.copyFrom(from.values, -start);
         lines.copyFrom(from.lines, -start);
+        positions.copyFrom(from.positions, -start);
+        hasAmbiguousLines = from.hasAmbiguousLines;
         if (origins.length < count) {
             timestampsMs = new long[count];
             origins = new int[count];
@@ -116,24 +131,60 @@ public final class RecordBatch {
 
     /** Returns the headers of a row. Empty if it has none. */
     public List<Header> headers(int row) {
-        if (!lines.hasBytes(row)) {
+        boolean hasLine = lines.hasBytes(row);
+        if (!hasLine && !positions.hasBytes(row)) {
             return otherHeaders(row);
         }
-        byte[] line = Arrays.copyOfRange(bytes(), lines.at(row), lines.at(row) + lines.length(row));
+        Column column = hasLine ? lines : positions;
+        byte[] value = Arrays.copyOfRange(bytes(), column.at(row), column.at(row) + column.length(row));
         List<Header> all = new ArrayList<>(otherHeaders(row));
-        all.add(new RecordHeader(LineHeader.KEY, line));
+        all.add(new RecordHeader(hasLine ? LineHeader.KEY : PositionHeader.KEY, value));
         return all;
     }
 
-    /** Returns the {@link #headers} without creating objects. The {@link LineHeader} may be missing. */
+    /** Returns the {@link #headers} without creating objects. The {@link LineHeader} or a position may be missing. */
     public List<Header> otherHeaders(int row) {
-        return row < headers.size() ? headers.get(row) : List.of();
+        List<Header> other = row < headers.size() ? headers.get(row) : null;
+        return other == null ? List.of() : other;
+    }
+
+    /** Returns true if {@link #otherHeaders} is not empty. */
+    public boolean hasOtherHeaders(int row) {
+        return row < headers.size() && headers.get(row) != null;
+    }
+
+    /** Returns the index after the last row that {@link #hasOtherHeaders}, or 0. */
+    public int endOfOtherHeaders() {
+        return headers.size();
+    }
+
+    /** Does what {@link PositionHeader#read(List, int, TimedPosition)} does for the headers of a row. */
+    public long readPosition(int row, int partition, TimedPosition into) {
+        return positions.hasBytes(row)
+                ? PositionHeader.read(bytes(), positions.at(row), positions.length(row), into)
+                : PositionHeader.read(otherHeaders(row), partition, into);
+    }
+
+    /** Returns true if {@link #readPosition} is known to return the same writer for a row as for the row before it. */
+    public boolean continuesWriter(int row) {
+        if (positions.hasBytes(row) && positions.hasBytes(row - 1)) {
+            return PositionHeader.haveSameWriter(
+                    bytes(),
+                    positions.at(row),
+                    positions.length(row),
+                    positions.at(row - 1),
+                    positions.length(row - 1));
+        }
+        return row > headers.size() && !positions.hasBytes(row) && !positions.hasBytes(row - 1);
     }
 
     /** Gives an origin the line of a row, if that is missing in {@link #otherHeaders}. */
     public void passLine(int row, Origin to) {
         if (lines.hasBytes(row) && !to.hasLine()) {
-            to.setLine(bytes(), lines.at(row), lines.length(row), false);
+            byte[] bytes = bytes();
+            int at = lines.at(row);
+            int length = lines.length(row);
+            to.setLine(bytes, at, length, false, hasAmbiguousLines && LineHeader.hasAmbiguousNumber(bytes, at, length));
         }
     }
 
@@ -155,6 +206,8 @@ public final class RecordBatch {
         keys.clear();
         values.clear();
         lines.clear();
+        positions.clear();
+        hasAmbiguousLines = false;
         headers.clear();
         headerBytes = 0;
         objectBytes = 0;
@@ -172,6 +225,7 @@ public final class RecordBatch {
         if (origin != null && origin.hasLine()) {
             lines.padTo(count - 1);
             origin.addLineTo(lines);
+            hasAmbiguousLines |= origin.hasAmbiguousNumber();
         }
     }
 
@@ -192,6 +246,11 @@ public final class RecordBatch {
         if (from.lines.hasBytes(row)) {
             lines.padTo(count - 1);
             lines.add(from.lines, row);
+            hasAmbiguousLines |= from.hasAmbiguousLines;
+        }
+        if (from.positions.hasBytes(row)) {
+            positions.padTo(count - 1);
+            positions.add(from.positions, row);
         }
     }
 
@@ -212,6 +271,13 @@ public final class RecordBatch {
     public void setLastLine(int at, int length) {
         lines.padTo(count - 1);
         lines.addSlice(at, length);
+        hasAmbiguousLines |= LineHeader.hasAmbiguousNumber(bytes(), at, length);
+    }
+
+    /** Does the same for a {@link PositionHeader} whose value {@linkplain PositionHeader#isPosition is a position}. */
+    public void setLastPosition(int at, int length) {
+        positions.padTo(count - 1);
+        positions.addSlice(at, length);
     }
 
     /** Sets the headers of the last completed row. */
@@ -220,7 +286,7 @@ public final class RecordBatch {
             return;
         }
         while (headers.size() < count - 1) {
-            headers.add(List.of());
+            headers.add(null);
         }
         headers.add(of);
         for (Header header : of) {

@@ -57,24 +57,48 @@ public final class Merge<I extends Merge.Input> {
         Position lowerBound(long round);
     }
 
-    private record Entry<I extends Input>(I input, Position position, int rank) implements Comparable<Entry<I>> {
+    private static final class Entry<I extends Input> implements Comparable<Entry<I>> {
+        final I input;
+        final int rank;
+
+        // The first two numbers of the position as of the last hasNext. They decide almost all comparisons.
+        long timeMs;
+        long source;
+
+        Entry(I input, int rank) {
+            this.input = input;
+            this.rank = rank;
+        }
+
+        void readPosition() {
+            Position position = input.position();
+            timeMs = position.length() > 0 ? position.number(0) : Long.MIN_VALUE;
+            source = position.length() > 1 ? position.number(1) : Long.MIN_VALUE;
+        }
+
         @Override
         public int compareTo(Entry<I> other) {
-            int order = position.compareTo(other.position);
+            if (timeMs != other.timeMs) {
+                return timeMs < other.timeMs ? -1 : 1;
+            }
+            if (source != other.source) {
+                return source < other.source ? -1 : 1;
+            }
+            int order = input.position().compareTo(other.input.position());
             return order != 0 ? order : rank - other.rank;
         }
     }
 
     /** @param inputs if positions are equal, the record of an earlier input comes first */
     public Merge(List<I> inputs) {
-        inputs.forEach(input -> empty.add(new Entry<>(input, input.position(), empty.size())));
+        inputs.forEach(input -> empty.add(new Entry<>(input, empty.size())));
     }
 
     /** Looks at the empty inputs again. Must be called before {@link #next} if they may have changed. */
     public void refresh() {
         limit = null;
         for (int i = empty.size() - 1; i >= 0; i--) {
-            if (hasNext(empty.get(i).input)) {
+            if (hasNext(empty.get(i))) {
                 ready.add(empty.remove(i));
             }
         }
@@ -89,7 +113,7 @@ public final class Merge<I extends Merge.Input> {
     /** Returns the input with the earliest record, whether or not that has to wait. Null if all are empty. */
     public @Nullable I first() {
         Entry<I> last = current;
-        if (last != null && hasNext(last.input)) {
+        if (last != null && hasNext(last)) {
             Entry<I> other = ready.peek();
             if (other == null || last.compareTo(other) < 0) {
                 return last.input;
@@ -104,8 +128,10 @@ public final class Merge<I extends Merge.Input> {
         return first == null ? null : first.input;
     }
 
-    private boolean hasNext(I input) {
+    private boolean hasNext(Entry<I> entry) {
+        I input = entry.input;
         boolean hasNext = input.hasNext();
+        entry.readPosition();
         if (input.isTentative() && tentative.add(input)) {
             limit = null;
         }
@@ -146,7 +172,7 @@ public final class Merge<I extends Merge.Input> {
         if (first == null || !mustWait(first)) {
             return List.of();
         }
-        return Stream.concat(empty.stream().map(Entry::input), tentative.stream())
+        return Stream.concat(empty.stream().map(entry -> entry.input), tentative.stream())
                 .filter(input -> first.position().compareTo(input.lowerBound(first.round())) > 0)
                 .toList();
     }

@@ -1,7 +1,5 @@
 package io.splashdam.streams.engine.order;
 
-import static io.splashdam.streams.engine.order.Varlongs.read;
-
 import io.splashdam.state.ByteSink;
 import io.splashdam.streams.engine.watermark.CommitMetadata;
 import io.splashdam.streams.engine.watermark.HeldTimes;
@@ -80,13 +78,13 @@ public record MergeState(Position lowerBound, Map<Long, WriterTime> times, Sorte
     }
 
     public static MergeState decode(ByteBuffer encoded) {
-        ByteBuffer bytes = encoded.duplicate();
-        MergeState state = readOfTask(bytes);
+        Varlongs numbers = Varlongs.of(encoded);
+        MergeState state = readOfTask(numbers);
         long writer = 0;
         Progress progress = new Progress(0, 0);
-        while (bytes.hasRemaining()) {
-            writer += read(bytes);
-            progress = new Progress(progress.nextRow + read(bytes), progress.logicalTimeMs + read(bytes));
+        while (numbers.hasNext()) {
+            writer += numbers.next();
+            progress = new Progress(progress.nextRow + numbers.next(), progress.logicalTimeMs + numbers.next());
             state.writers.put(writer, progress);
         }
         return state;
@@ -94,7 +92,7 @@ public record MergeState(Position lowerBound, Map<Long, WriterTime> times, Sorte
 
     /** Leaves out the writers, which other tasks do not need. */
     public static MergeState decodeOfTask(ByteBuffer encoded) {
-        return readOfTask(encoded.duplicate());
+        return readOfTask(Varlongs.of(encoded));
     }
 
     public static boolean isTentative(CommitMetadata metadata) {
@@ -113,18 +111,21 @@ public record MergeState(Position lowerBound, Map<Long, WriterTime> times, Sorte
         return timeMs != null ? new Position().append(timeMs) : promisedBy(metadata).lowerBound;
     }
 
-    private static MergeState readOfTask(ByteBuffer bytes) {
+    private static MergeState readOfTask(Varlongs numbers) {
         Position lowerBound = new Position();
-        for (long left = bytes.hasRemaining() ? read(bytes) : 0; left > 0; left--) {
-            lowerBound.append(read(bytes));
+        for (long left = numbers.hasNext() ? numbers.next() : 0; left > 0; left--) {
+            lowerBound.append(numbers.next());
         }
         Map<Long, WriterTime> times = new TreeMap<>();
-        for (long left = bytes.hasRemaining() ? read(bytes) : 0; left > 0; left--) {
-            long key = read(bytes);
+        for (long left = numbers.hasNext() ? numbers.next() : 0; left > 0; left--) {
+            long key = numbers.next();
             WriterTime time = key > Integer.MAX_VALUE
-                    ? new WriterTime(read(bytes), read(bytes) != 0, HeldTimes.NOTHING, read(bytes))
+                    ? new WriterTime(numbers.next(), numbers.next() != 0, HeldTimes.NOTHING, numbers.next())
                     : new WriterTime(
-                            read(bytes), read(bytes) != 0, TimedPosition.decodeHeld(read(bytes)), WatermarkInput.NONE);
+                            numbers.next(),
+                            numbers.next() != 0,
+                            TimedPosition.decodeHeld(numbers.next()),
+                            WatermarkInput.NONE);
             times.merge(key > Integer.MAX_VALUE ? key - PASSED : key, time, WriterTime::and);
         }
         return new MergeState(lowerBound, times, new TreeMap<>());

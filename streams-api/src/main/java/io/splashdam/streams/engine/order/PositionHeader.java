@@ -6,7 +6,6 @@ import io.splashdam.streams.engine.source.LineHeader;
 import io.splashdam.streams.engine.watermark.HeldTimes;
 import io.splashdam.streams.engine.watermark.WatermarkInput;
 import java.nio.BufferUnderflowException;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -81,7 +80,7 @@ public final class PositionHeader {
         buffer.clear();
         buffer.writeByte(VERSION);
         buffer.writeVarlong(writer);
-        timedPosition.write(new TimedPosition(new Position()), buffer);
+        timedPosition.write(buffer);
         Header added = new RecordHeader(KEY, Arrays.copyOf(buffer.array(), buffer.size()));
         if (headers.isEmpty()) {
             return List.of(added);
@@ -112,27 +111,49 @@ public final class PositionHeader {
 
     /** Reads the timed position of a record, and returns its writer. Returns {@link #NO_WRITER} if it has no valid header. */
     public static long read(List<Header> headers, int partition, TimedPosition into) {
-        into.setTimes(WatermarkInput.NONE, HeldTimes.NOTHING);
         Header header = find(headers);
         byte[] value = header == null ? null : header.value();
-        if (header == null || value == null || value.length == 0) {
+        if (header != null && value != null && !WriterHeader.KEY.equals(header.key())) {
+            return read(value, 0, value.length, into);
+        }
+        into.setTimes(WatermarkInput.NONE, HeldTimes.NOTHING);
+        try {
+            return value == null ? NO_WRITER : WriterHeader.read(new Varlongs(value, 0, value.length), partition, into);
+        } catch (BufferUnderflowException e) {
+            return NO_WRITER;
+        }
+    }
+
+    /** Does the same for the value of a header with the {@link #KEY}. */
+    public static long read(byte[] value, int at, int length, TimedPosition into) {
+        into.setTimes(WatermarkInput.NONE, HeldTimes.NOTHING);
+        if (!isPosition(value, at, length)) {
             return NO_WRITER;
         }
         try {
-            ByteBuffer bytes = ByteBuffer.wrap(value);
-            if (WriterHeader.KEY.equals(header.key())) {
-                return WriterHeader.read(bytes, partition, into);
-            }
-            if (bytes.get() != VERSION) {
-                return NO_WRITER;
-            }
-            long writer = Varlongs.read(bytes);
+            var numbers = new Varlongs(value, at + 1, at + length);
+            long writer = numbers.next();
             into.clear();
-            into.read(bytes);
+            into.read(numbers);
             return writer;
         } catch (BufferUnderflowException e) {
             return NO_WRITER;
         }
+    }
+
+    /** Returns true if the value of a header with the {@link #KEY} is a position, and not one of the other kinds. */
+    public static boolean isPosition(byte[] value, int at, int length) {
+        return length > 0 && value[at] == VERSION;
+    }
+
+    /** Returns true if two positions begin with the same writer. This takes less time than reading them. */
+    public static boolean haveSameWriter(byte[] values, int oneAt, int oneLength, int otherAt, int otherLength) {
+        for (int i = 1; i < Math.min(oneLength, otherLength) && values[oneAt + i] == values[otherAt + i]; i++) {
+            if (values[oneAt + i] >= 0) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private static boolean isOwn(Header header) {

@@ -3,7 +3,6 @@ package io.splashdam.streams.engine.order;
 import io.splashdam.state.ByteSink;
 import io.splashdam.streams.engine.watermark.HeldTimes;
 import io.splashdam.streams.engine.watermark.WatermarkInput;
-import java.nio.ByteBuffer;
 
 /**
  * What a record takes to the next task: its position, and the time of its writer, which holds for this record and all
@@ -22,6 +21,9 @@ public final class TimedPosition {
 
     /** Protects against damaged timed positions. A position has two numbers for each topic that its record has passed. */
     private static final int MAX_LENGTH = 1 << 16;
+
+    /** Must not be modified. */
+    private static final TimedPosition NEW = new TimedPosition(Position.FIRST);
 
     private final Position position;
     private long watermarkMs = WatermarkInput.NONE;
@@ -52,18 +54,28 @@ public final class TimedPosition {
         position.clear();
     }
 
-    /** Returns a size that {@link #write} does not exceed. */
+    /** Returns a size that {@link #write(TimedPosition, ByteSink)} does not exceed. */
     public int maxBytes() {
         return 10 * (4 + position.length());
     }
 
     /** Writes the differences to another timed position, which becomes equal to this one. */
     public void write(TimedPosition previous, ByteSink into) {
+        writeDifferences(previous, into);
+        previous.position.set(position);
+        previous.setTimes(watermarkMs, heldMs);
+    }
+
+    /** Writes the differences to a new timed position. */
+    void write(ByteSink into) {
+        writeDifferences(NEW, into);
+    }
+
+    private void writeDifferences(TimedPosition previous, ByteSink into) {
         Position before = previous.position;
         long changed = (watermarkMs != previous.watermarkMs ? WATERMARK : 0)
                 | (heldMs != previous.heldMs ? HELD : 0)
                 | (position.length() != before.length() ? LENGTH : 0);
-        before.setLength(position.length());
         for (int i = 0; i < position.length(); i++) {
             changed |= position.number(i) != before.number(i) ? bit(i) : 0;
         }
@@ -79,33 +91,34 @@ public final class TimedPosition {
         }
         for (int i = 0; i < position.length(); i++) {
             if ((changed & bit(i)) != 0) {
-                long difference = position.number(i) - before.number(i);
-                into.writeVarlong(difference);
-                before.add(i, difference);
+                into.writeVarlong(position.number(i) - before.number(i));
             }
         }
-        previous.setTimes(watermarkMs, heldMs);
     }
 
     /**
-     * Applies the differences that {@link #write} has written.
+     * Applies the differences that {@link #write(TimedPosition, ByteSink)} has written to an array, from an index on.
      *
      * @throws java.nio.BufferUnderflowException if they are incomplete
      */
-    public void read(ByteBuffer bytes) {
-        long changed = Varlongs.read(bytes);
+    public void read(byte[] bytes, int at) {
+        read(new Varlongs(bytes, at, bytes.length));
+    }
+
+    void read(Varlongs numbers) {
+        long changed = numbers.next();
         if ((changed & WATERMARK) != 0) {
-            watermarkMs += Varlongs.read(bytes);
+            watermarkMs += numbers.next();
         }
         if ((changed & HELD) != 0) {
-            heldMs = decodeHeld(encodeHeld(heldMs) + Varlongs.read(bytes));
+            heldMs = decodeHeld(encodeHeld(heldMs) + numbers.next());
         }
         if ((changed & LENGTH) != 0) {
-            position.setLength(Math.floorMod(Varlongs.read(bytes), MAX_LENGTH));
+            position.setLength(Math.floorMod(numbers.next(), MAX_LENGTH));
         }
         for (int i = 0; i < position.length(); i++) {
             if ((changed & bit(i)) != 0) {
-                position.add(i, Varlongs.read(bytes));
+                position.add(i, numbers.next());
             }
         }
     }

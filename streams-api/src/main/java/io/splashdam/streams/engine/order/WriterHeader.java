@@ -4,7 +4,6 @@ import io.splashdam.state.ByteSink;
 import io.splashdam.streams.engine.plan.order.PipelineGraph;
 import io.splashdam.streams.engine.watermark.HeldTimes;
 import io.splashdam.streams.engine.watermark.WatermarkInput;
-import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.LongSupplier;
@@ -63,11 +62,11 @@ public final class WriterHeader {
     }
 
     /** Returns the writer. It does not depend on any plan, because commits keep the progress of each writer. */
-    static long read(ByteBuffer bytes, int partition, TimedPosition into) {
-        long application = Varlongs.read(bytes);
-        long packed = Varlongs.read(bytes);
-        long task = Varlongs.read(bytes);
-        into.setTimes(WatermarkInput.NONE, bytes.hasRemaining() ? Varlongs.read(bytes) : HeldTimes.NOTHING);
+    static long read(Varlongs numbers, int partition, TimedPosition into) {
+        long application = numbers.next();
+        long packed = numbers.next();
+        long task = numbers.next();
+        into.setTimes(WatermarkInput.NONE, numbers.hasNext() ? numbers.next() : HeldTimes.NOTHING);
         return application >> 24 != 1 || (packed % 2 == 1 && task == partition)
                 ? PositionHeader.NO_WRITER
                 : -Math.abs(application << 32 | (packed / 2) << PipelineGraph.PARTITION_BITS | task);

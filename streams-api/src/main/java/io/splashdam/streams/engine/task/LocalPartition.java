@@ -21,6 +21,12 @@ public final class LocalPartition {
     /** A batch is delivered between two input records, unless a single one causes more than this. */
     private static final int MAX_BYTES = 4 << 20;
 
+    /** The choice between calls and batches is made again after so many records. */
+    private static final int REVIEW_RECORDS = 4_096;
+
+    /** A batch has to serialize its keys. That pays if one record in so many needs a lookup in RocksDB, because it can combine these lookups. */
+    private static final int RECORDS_PER_MISS = 8;
+
     private final LocalPartitions all;
     private final int index;
     private final TopicPartition partition;
@@ -36,6 +42,9 @@ public final class LocalPartition {
     private @Nullable LongConsumer queue;
     private int delivered;
     private boolean hasGotRecords;
+    private boolean prefersBatches;
+    private int sinceReview;
+    private long missedKeys;
 
     LocalPartition(LocalPartitions all, int index, TopicPartition partition, Delivery delivery) {
         this.delivery = delivery;
@@ -74,15 +83,25 @@ public final class LocalPartition {
     boolean isCalled() {
         return queue == null
                 && (delivery == Delivery.AT_ONCE
-                        || (delivery == Delivery.ANY && pending.count() == 0 && !reader().readsAhead()));
+                        || (delivery == Delivery.ANY && pending.count() == 0 && !prefersBatches));
     }
 
     /** Lets the reading task process a record, without a copy. */
     void pass(Row sent, Field key, Field value, boolean isCleaned) {
         TaskInput input = reader();
-        hasGotRecords = true;
+        onRecord(input);
         input.read(sent, key, value, partition, isCleaned);
         input.process();
+    }
+
+    private void onRecord(TaskInput input) {
+        hasGotRecords = true;
+        if (++sinceReview == REVIEW_RECORDS) {
+            long missedNow = input.missedKeys();
+            prefersBatches = missedNow - missedKeys > REVIEW_RECORDS / RECORDS_PER_MISS;
+            missedKeys = missedNow;
+            sinceReview = 0;
+        }
     }
 
     private TaskInput reader() {
@@ -143,7 +162,7 @@ public final class LocalPartition {
     private void deliverNext() {
         TaskInput input = reader();
         int row = delivered++;
-        hasGotRecords = true;
+        onRecord(input);
         try {
             input.read(pending, row, partition, read[row], readOffsets[row]);
 

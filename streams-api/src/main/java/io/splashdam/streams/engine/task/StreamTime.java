@@ -57,7 +57,7 @@ final class StreamTime {
 
     /** Runs the punctuations and expirations that are due, unless watermarks trigger them. Called after a record has been forwarded. */
     void runDueActions() {
-        if (!progress.usesWatermarks()) {
+        if ((punctuations.hasStreamTimeActions() || !processors.isEmpty()) && !progress.usesWatermarks()) {
             punctuate();
             expireRows();
         }

@@ -216,9 +216,9 @@ public final class TaskInput {
         return readWrapped();
     }
 
-    /** Returns true if the task's stores are larger than their caches, so that a batch of keys is loaded faster than single ones. */
-    boolean readsAhead() {
-        return stores != null && stores.exceedCaches();
+    /** Returns {@link StateStores#missedKeys} for the task. */
+    long missedKeys() {
+        return stores == null ? 0 : stores.missedKeys();
     }
 
     void setStores(@Nullable StateStores ofTask) {
@@ -293,23 +293,22 @@ public final class TaskInput {
     }
 
     private void wrap(RecordBatch batch, int index) {
-        begin(batch.timestampMs(index), batch.otherHeaders(index));
+        begin(batch.timestampMs(index), batch.hasOtherHeaders(index) ? batch.otherHeaders(index) : null);
         batch.passLine(index, origin);
         batch.keys().wrap(index, format.key(), raw.key());
         batch.values().wrap(index, format.recordValue(), raw.value());
     }
 
-    /** Takes the engine's own headers from a record. They can select its {@link #format}. */
-    private void begin(long timestampMs, List<Header> headers) {
-        if (headers.isEmpty()) {
-            origin.setLine(null);
-            raw.reuse(timestampMs, headers, origin);
-        } else {
-            origin.setLine(LineHeader.find(headers));
-            raw.reuse(timestampMs, PositionHeader.remove(headers), origin);
-        }
+    /**
+     * Takes the engine's own headers from a record. They can select its {@link #format}.
+     *
+     * @param headers may be null if the record has none
+     */
+    private void begin(long timestampMs, @Nullable List<Header> headers) {
+        origin.setLine(headers == null ? null : LineHeader.find(headers));
+        raw.reuse(timestampMs, headers == null ? List.of() : PositionHeader.remove(headers), origin);
         if (isRepartition) {
-            InputHeader.take(headers, origin);
+            InputHeader.take(headers == null ? List.of() : headers, origin);
         }
         if (sourceHeader != null) {
             carried = sourceHeader.take(raw, origin) ? origin.partition() : null;

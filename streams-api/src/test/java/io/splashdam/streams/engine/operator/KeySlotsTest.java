@@ -50,7 +50,7 @@ class KeySlotsTest {
                 stores.commit(Map.of("sums", (long) step));
             }
         }
-        assertThat(stores.exceedCaches()).isEqualTo(cacheBytes == 20_000);
+        assertThat(store.numbering() > 0).isEqualTo(cacheBytes == 20_000);
     }
 
     @Test

@@ -134,8 +134,9 @@ public final class StreamTableJoin implements Operator {
             if (!isVersioned) {
                 reportIfOlder(in, row);
             }
-            boolean isFound = other != null;
-            times.forEach(each -> each.onEvent(key, in.timestampMs(), isFound));
+            for (int i = 0; i < times.size(); i++) {
+                times.get(i).onEvent(key, in.timestampMs(), other != null);
+            }
         }
         if (other == null && !key.isNull() && isBeforeHistory(in.timestampMs())) {
             drops.addBeforeHistory(in);
