@@ -15,6 +15,38 @@ import org.jspecify.annotations.Nullable;
  * <p>Both intervals are the longest waits. A source commits when it has no more input. A sink writes when it has read
  * all records, and a tenth of the commit interval has passed since its last write.
  *
+ * <p>Dead letters have the headers of Kafka Connect ({@code __connect.errors.…}), {@code __connect.errors.place}, and
+ * {@code __connect.errors.upsert} if the sink upserts. One that is too large is truncated, loses the record's headers, and gets
+ * {@code __connect.errors.truncated}. After a kill, a sink may write a dead letter twice.
+ *
+ * <p>The position of a connector belongs to the id of its topic. A topic gets a new id when it is deleted and created again, when a
+ * recalculation empties it, or when the data directory is replaced. These rules then apply:
+ *
+ * <ul>
+ *   <li>A source starts from its beginning, without rotated and moved files. If an application has processed its events, a run of a
+ *       mirror recalculates, and any other start is refused. {@code recalculate --reread} then reads what the origin still has.
+ *       {@code accept} continues at the old position, and the missing records become an obstacle to later recalculations.
+ *   <li>A sink {@code jdbc} with {@code key.columns}, or with a primary key that is not generated, writes the topic from its
+ *       beginning. Rows with other keys remain.
+ *   <li>Other sinks {@code jdbc} stop until you delete their offsets or empty the table, which loses the rows that the new topic
+ *       lacks.
+ *   <li>A sink {@code file} stops until you remove its files.
+ *   <li>A sink {@code http} sends the topic from its beginning, with new record ids.
+ * </ul>
+ *
+ * <p>A restored backup keeps the ids, but lacks the newest records that the sinks have written. After {@code accept}, these rules
+ * apply:
+ *
+ * <ul>
+ *   <li>A sink {@code jdbc} with a key continues at its offset in the backup. The changes of lost records remain until their keys are
+ *       written again.
+ *   <li>Other sinks {@code jdbc} stop, or only warn if the backup predates their first write. Give the sink a new name and table. The
+ *       tables overlap, but only the old one has the lost records.
+ *   <li>A sink {@code file} sets its newer files aside. If the backup predates the sink, and the topic has grown beyond its files, it
+ *       only warns and continues after them.
+ *   <li>A sink {@code http} continues at its offset in the backup. The server gets a record twice if a source reads it again.
+ * </ul>
+ *
  * @param commitIntervalMs {@code commit.interval.ms}: the longest time that records wait for others before they are
  *     committed together. With the default, a source in a bounded run may wait longer for 10,000 records
  * @param maxCommitBytes {@code commit.max.bytes}: the size at which a commit happens before the interval ends. It also

@@ -13,6 +13,9 @@ import org.jspecify.annotations.Nullable;
  * <p>While a temporary failure is retried, functions are called again for the records since the last commit. If a part
  * pauses while the start copies its tables, the other parts wait for it.
  *
+ * <p>If a function fails on a row of a table, correct the code instead of skipping the row. The table keeps a skipped row, so the next
+ * change of its key can fail too. An aggregate of that table is then wrong until a recalculation.
+ *
  * @param name such as {@code app.revenue}, {@code source.orders} or {@code sink.totals}
  * @param cause the message of the failure, with the position of the record
  * @param record names the record that {@link Pipeline#skip} would move to the dead letters; null if the failure has none

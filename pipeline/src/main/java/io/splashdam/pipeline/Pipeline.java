@@ -57,6 +57,28 @@ import org.slf4j.LoggerFactory;
  * and an application with {@code exchange=local}, runs in one elected process, and the others stand by.
  *
  * <p>An embedded broker closes its pipelines before it stops. Thread-safe.
+ *
+ * <p>A failure is a {@code PipelineException}, whose {@code reason()} corresponds to the exit code of a command. A command exits with
+ * 130 or 143 if no broker has responded within about ten seconds after Ctrl-C or SIGTERM. A bounded run also fails after a rewritten
+ * log file that it has read twice, and if a sink may have stale rows.
+ *
+ * <p>A service prints {@code running application.id=… console=http://…} when its parts have started. SIGTERM or Ctrl-C commits and
+ * exits. A bounded run ends when the sources have reached the end of their data, and no record is left between the parts. Plugins end
+ * when they are quiet. The start waits without a limit for the snapshots of sources. After 30 seconds, a warning names the part for
+ * which it waits.
+ *
+ * <p>If several processes run with {@code --close-windows}, one of them takes all tasks and closes the last windows, so read the
+ * results from topics and not from stores. If another process is a service, the runs wait until you stop it. The processes of a
+ * pipeline use groups such as {@code ID-splashdam-version-running}.
+ *
+ * <p>The target of a sink belongs to one log. A copy of the data directory and a restored backup count as another log, but a renamed
+ * directory does not. After {@code recalculate --take-over}, the former log is refused, and its service ends. In a table that is not
+ * the pipeline's own, other rows remain. Pipelines with different ids may share a target.
+ *
+ * <p>HTTP sinks, your own sinks, plugins and feeds with {@code move.to} record no log, so a copy could repeat their requests or take
+ * their input. In a copy, they wait for {@code accept} if the original has used the same host or files. A program with such a sink
+ * also refuses to create a second default data directory. It notes the first one in {@code $XDG_STATE_HOME/splashdam}, by default in
+ * {@code ~/.local/state}. To start from nothing, give {@code --embedded}.
  */
 public final class Pipeline implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Pipeline.class);
@@ -93,6 +115,12 @@ public final class Pipeline implements AutoCloseable {
     /**
      * Returns what a start would do, what has changed, and what {@link #recalculate()} would do.
      * Changes nothing.
+     *
+     * <p>The command {@code plan} migrates an earlier format. With {@code -o json}, read its fields {@code answer}, {@code is_refused}
+     * and {@code is_recalculated_at_start}.
+     *
+     * <p>You can run the command while the old version runs. With an embedded broker, that requires the service's user and machine,
+     * and a file system with hard links. No backup with {@code --data} can run meanwhile.
      *
      * @throws PipelineException if there is no plan, for example because an input topic is missing
      */

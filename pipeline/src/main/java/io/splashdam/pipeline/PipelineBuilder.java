@@ -72,6 +72,38 @@ import org.slf4j.LoggerFactory;
  * {@code splashdam-console}. An embedded broker has only one console, which stays open until the broker is closed.
  * Plugins of Kafka Connect need the jars in the archive's {@code lib} on the class path. They open a loopback listener
  * on an embedded broker.
+ *
+ * <p>The comparison of the code covers operators, topics and windows, and the files, tables, formats, keys and columns of connectors.
+ * It also covers default serdes and extractors, exception handlers, the dead letter topic, {@code processing.order} and
+ * {@code custom.*}. It misses the contents of library objects, such as a {@code Path} or an {@code ObjectMapper}, and any edit in
+ * JShell.
+ *
+ * <p>A renamed source continues if it keeps its topic and settings. Otherwise the start asks, and names what a recalculation would
+ * lose. {@code accept} declares that the source reads other input. A renamed sink starts from the beginning, unless it cannot take
+ * results back. A renamed application continues under its former id if its code and settings are the same, and it has no
+ * {@code application.id} of its own. To rename and edit an application, run the pipeline between the two steps, or set
+ * {@code app.NAME.application.id}. A removed application leaves its group and internal topics behind, and a removed sink leaves its
+ * target.
+ *
+ * <p>The fields of a class get these types in Parquet, PostgreSQL and SQLite, in this order:
+ *
+ * <ul>
+ *   <li>{@code boolean}: {@code boolean}, {@code boolean}, {@code BOOLEAN}
+ *   <li>{@code byte}, {@code short} and {@code int}: {@code int}, {@code int}, {@code INT}
+ *   <li>{@code long}: {@code long}, {@code bigint}, {@code BIGINT}
+ *   <li>{@code float}: {@code float}, {@code real}, {@code REAL}
+ *   <li>{@code double}: {@code double}, {@code double precision}, {@code DOUBLE PRECISION}
+ *   <li>{@code BigDecimal}: {@code decimal(38,18)}, {@code numeric}, {@code NUMERIC}
+ *   <li>{@code BigInteger}: {@code decimal(38,0)}, {@code numeric}, {@code NUMERIC}
+ *   <li>{@code UUID}: {@code text}, {@code uuid}, {@code TEXT}
+ *   <li>{@code byte[]}: {@code bytes}, {@code bytea}, {@code BLOB}
+ *   <li>{@code Instant}: {@code timestamptz}, {@code timestamptz}, {@code TIMESTAMPTZ TEXT}
+ *   <li>{@code LocalDateTime}, {@code LocalDate} and {@code LocalTime}: {@code timestamp}, {@code date} and {@code time}, but
+ *       {@code TEXT} in SQLite
+ *   <li>{@code String}, {@code char}, enums, {@code OffsetDateTime}, {@code ZonedDateTime}, {@code Duration} and other times:
+ *       {@code text}, {@code text}, {@code TEXT}
+ *   <li>records, lists, sets, maps and arrays: {@code json}, {@code jsonb}, {@code TEXT}
+ * </ul>
  */
 public final class PipelineBuilder {
     private static final Logger log = LoggerFactory.getLogger(Pipeline.class);
@@ -188,7 +220,29 @@ public final class PipelineBuilder {
         return connectors.stream().anyMatch(each -> each.name().equals(name));
     }
 
-    /** Declares a topic. New topics that are joined with it or derived from it get as many partitions. */
+    /**
+     * Declares a topic. New topics that are joined with it or derived from it get as many partitions.
+     *
+     * <p>Without a declaration, a new topic gets as many partitions as a topic with which it is joined, or as the inputs of its
+     * writers, or else {@code num.partitions} of the brokers. A topic between applications gets one partition if its readers keep
+     * their state in one task. With {@code create.missing.topics=false}, not even the outputs of an application are created.
+     *
+     * <p>The retention of a new topic depends on its use, unless you declare a retention or a {@code cleanup.policy}:
+     *
+     * <ul>
+     *   <li>A topic that sources or producers write is kept for {@code keep.input}, or forever. If it is a table, it is then compacted
+     *       instead of deleted.
+     *   <li>The events that an application writes are kept for the retention of the brokers, from the time of writing. Before a sink
+     *       that cannot take them back, they are kept like an input.
+     *   <li>A table that an application writes is compacted after seven days. It is kept forever if it has versions or event times, or
+     *       if a stream or a sink reads it too.
+     * </ul>
+     *
+     * <p>Despite a declared retention, a topic keeps the last row of each key if a store is restored from it, or if its source
+     * compares a table. A compacted topic refuses records without a key. If the brokers have a
+     * {@code log.cleaner.max.compaction.lag.ms}, a table is compacted after that time at the latest. A recalculation then lacks
+     * earlier versions of its rows.
+     */
     public PipelineBuilder topic(String name, int partitions) {
         return set("topic." + name + ".partitions", partitions);
     }
@@ -215,6 +269,10 @@ public final class PipelineBuilder {
      * Sets any key of a pipeline file (docs/guides/pipelines.md), such as {@code num.stream.threads} for all applications, or
      * {@code app.NAME.num.stream.threads} for one. Settings of applications may be objects, such as a serde. Keys such as
      * {@code source.NAME.errors.tolerance} override the {@link ConnectSettings} of a connector.
+     *
+     * <p>The key {@code bootstrap.servers} means {@code bootstrap}, and the variable {@code SPLASHDAM_BOOTSTRAP} has no effect. With
+     * {@code console=auto}, the console listens on 127.0.0.1:9644, or else on a free port. That is the default for the command
+     * {@code serve}, unless {@code http} has that port. With {@code bootstrap}, the console shows only this process.
      */
     public PipelineBuilder set(String key, Object value) {
         keys.put(key, value instanceof Class<?> type ? type.getName() : value.toString());

@@ -19,6 +19,27 @@ import java.util.stream.Stream;
  * a partner only to users who may read all inputs of the application. In the output of {@code --look}, a line with
  * {@code out} is a result without a known input, such as that of a closed window.
  *
+ * <p>In each step, the records that came in plus those that it added equal the records that went out plus those with a reason. A
+ * {@code flatMap} that turns one record into 4 has added 3. These are the reasons:
+ *
+ * <ul>
+ *   <li>{@code filtered}, {@code duplicate}: the record was removed by {@code filter} or {@code deduplicate}.
+ *   <li>{@code no_branch}, {@code no_result}, {@code not_forwarded}: it had no output in {@code split}, {@code flatMap} or your own
+ *       processor.
+ *   <li>{@code null_key}, {@code null_value}, {@code null_foreign_key}, {@code invalid_timestamp}: it lacked what the step requires.
+ *   <li>{@code no_partner}: it found no row in the joined table.
+ *   <li>{@code left_no_partner_on_arrival}, {@code right_no_partner_on_arrival}: it was stored by a join of two streams or two tables.
+ *       Its partner may have come later.
+ *   <li>{@code late}, {@code saved_late}: it was late, and was dropped or set aside.
+ *   <li>{@code dead_letter}, {@code skipped}: it caused an exception.
+ *   <li>{@code merged}: it was combined with other records, was replaced by a later update of its key, or has changed no result.
+ *   <li>{@code waiting}: it waits for time, a call or a retry. An open window counts once.
+ *   <li>{@code unfinished}: it is being processed, or has stopped its application.
+ * </ul>
+ *
+ * <p>Two {@code notes} count records that went out: {@code kept_no_partner} for left and outer joins, and {@code filtered_as_deletion}
+ * for the {@code filter} of a table.
+ *
  * @param steps the totals of each step of the applications. The text omits the steps that have forwarded each record once
  * @param losses describes the input that was deleted before it was read, each operator that has dropped more than
  *     {@code late.records.max.percent} of its records, and each sink with a {@link ConnectorStatus#rowConflict}

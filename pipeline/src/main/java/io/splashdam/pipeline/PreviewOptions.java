@@ -41,6 +41,17 @@ import org.jspecify.annotations.Nullable;
  *       {@code topic.NAME} and expect differences.
  *   <li>{@code upstream.applications} names an application outside the pipeline. Remove the setting for the preview.
  * </ul>
+ *
+ * <p>The command {@code preview} has these options too: {@code --key}, {@code --directory}, {@code --all}, {@code --allow} and
+ * {@code --skip}.
+ *
+ * <p>The preview compares the keys and values in the topics that applications write, and never the content of a database. For a table,
+ * a compacted topic or a sink that upserts, the last value of each key counts. In other topics, each record counts, so a changed event
+ * is {@code GONE} once and {@code NEW} once, unless you name its key, as in {@code --key alerts=invoice}.
+ *
+ * <p>Two kinds of results are not compared: {@code UNSETTLED} ones, which the live version has written during the preview, and
+ * {@code EXPIRED} ones, which are older than the live topic. Even unchanged code can differ if it depends on the wall clock or on
+ * random numbers, or if the live results lack late records.
  */
 public final class PreviewOptions {
     final Set<String> allowed = new TreeSet<>();

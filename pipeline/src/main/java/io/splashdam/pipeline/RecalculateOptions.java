@@ -63,6 +63,16 @@ import java.util.TreeSet;
  *       since a partition of the input became quiet.
  *   <li>All records of a topic that the pipeline reads for the first time count as processed.
  * </ul>
+ *
+ * <p>When a source is read again, the records of other writers stay, and so do those of a feed's archived files and of deleted rows.
+ * Sources other than data files and {@code jdbc} replace their whole topic. The topic can need three to four times its space for a
+ * while. With ACLs, the pipeline needs {@code DELETE} on it.
+ *
+ * <p>After a correction of the input, a result counts as sent if an earlier one had the same key, and the same timestamp or value.
+ *
+ * <p>If you add a sink that cannot take results back to an existing pipeline, it begins at the end of its topic. A changed deadline
+ * can omit or repeat results. Suppose that the input had reached 12:00, and the session gap grows from 5 to 10 minutes. A session that
+ * ended at 11:53 is open again, and is sent twice.
  */
 public final class RecalculateOptions {
     final Set<String> allowed = new TreeSet<>();

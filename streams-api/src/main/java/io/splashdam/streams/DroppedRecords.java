@@ -5,6 +5,26 @@ import java.util.Locale;
 /**
  * Counts the records that one operator has dropped for one cause. Kafka Streams does not have this class.
  *
+ * <p>These are the causes:
+ *
+ * <ul>
+ *   <li>{@code late}: the record found all its windows closed, or was older than the history of a versioned store.
+ *   <li>{@code late_partition_behind}: it was in time for its own partition, but another partition had closed its windows. Watermarks
+ *       prevent that.
+ *   <li>{@code late_for_some_windows}: it is missing in some of its overlapping windows, or may have missed some of its partners in a
+ *       join.
+ *   <li>{@code late_for_result}: it was not dropped, but came after a result that it could have changed.
+ *   <li>{@code late_for_table}: it was not dropped, but was out of order for a table with event times.
+ *   <li>{@code before_table}: it found no partner in an inner join, because the table was still empty.
+ *   <li>{@code null_key}, {@code null_value}, {@code null_foreign_key}: it lacked what a join, a table or an aggregation requires.
+ *   <li>{@code deleted}: it was deleted from its topic before it was read.
+ *   <li>{@code invalid_timestamp}: it got -1 from a timestamp extractor, or outside of a pipeline any negative timestamp.
+ *   <li>{@code handler}, {@code dead_letter}: it caused an exception and was skipped, without or with a dead letter.
+ * </ul>
+ *
+ * <p>Metrics such as {@code dropped-records-total} can be higher, because they count a record again if its thread returns to the last
+ * commit.
+ *
  * @param operator the name of the node, as in the description of the topology
  * @param label how messages name the operator: with the call that has added it
  * @param firstExample the position and the timestamp of the first such record, without its key and value

@@ -62,6 +62,35 @@ import org.jspecify.annotations.Nullable;
  * State#ERROR}, and {@link #failure} names the record.
  *
  * <p>Thread-safe.
+ *
+ * <p>On a cluster, {@code start()} returns at once, whereas an embedded {@code start()} throws if a topic or serde is missing.
+ * {@code Splashdam.open(directory).closeOnExit()} closes the broker and its applications at SIGTERM or Ctrl-C.
+ *
+ * <p>If an input topic is created again, {@code auto.offset.reset} decides. With {@code latest}, a start also skips the records of
+ * partitions that were added during the stop.
+ *
+ * <p>A store with damaged files is restored from its changelog. You can then delete the damaged files in
+ * {@code STATE_DIR/APPLICATION/TASK.damaged}. A store is also restored if its files are older than {@code delete.retention.ms}.
+ * Versioned stores require ALTER_CONFIGS, to pause compaction while they replay old rows.
+ *
+ * <p>The command {@code splashdam reset} deletes the state of a stopped application, and sets its offsets. {@code --keep-topic}
+ * protects a topic that is named like an internal one. {@code --set state.dir=DIR} names the local stores. Other machines delete
+ * theirs at the next start. {@code --timeout-ms} (15 s) limits the wait for the sessions of killed instances.
+ *
+ * <p>These rules apply to a program that comes from Apache's Kafka Streams:
+ *
+ * <ul>
+ *   <li>A serde that keeps its schema id only in a header cannot read what Kafka Streams 4.4.0 has written to a store of the DSL.
+ *   <li>{@code state.dir} must be writable, even if there are no stores on disk.
+ *   <li>With a timestamp extractor, a dead letter topic or a deserialization handler of your choice, all records are deserialized.
+ *       Otherwise standard serdes are not called for keys and values that no operator uses.
+ *   <li>A new store that is derived from a table is filled with the existing rows, and so are the new changelogs when
+ *       {@code topology.optimization} is switched off. With {@code state.changes=fail}, switching the optimization on requires a
+ *       confirmation, because source tables are then rebuilt from their inputs.
+ *   <li>To see the {@code publish} spans of OpenTelemetry in the trace of an input record, supply a producer with
+ *       {@code default.client.supplier}. Its {@code send} must extract the context from the headers of the record, and call
+ *       {@code super.send} within {@code context.makeCurrent()}.
+ * </ul>
  */
 public class KafkaStreams implements AutoCloseable {
     private static final Duration FOREVER = Duration.ofDays(1);

@@ -114,6 +114,10 @@ public class StreamsBuilder {
      * <p>A {@code BitSet}, a subclass of a collection, or another class with unreadable fields is refused, unless its JSON
      * loses nothing. A key with a comparator or an ignored component is refused.
      *
+     * <p>Splashdam does not check the values of output topics, or those that your own mapper or another serde writes. A
+     * {@code transient} field is not stored, and half of a surrogate pair can become a {@code ?}. A key keeps only what {@code equals}
+     * compares, except that {@code 7.5} and {@code 7.50} are one {@code BigDecimal} key.
+     *
      * @throws IllegalStateException if the builder already has a declaration, a stream or a table
      */
     public StreamsBuilder withTypes(Class<?>... types) {

@@ -45,6 +45,50 @@ import org.jspecify.annotations.Nullable;
  * <p>A null serializer or deserializer means the application's default. A call that makes the topology invalid throws
  * a {@link io.splashdam.streams.errors.TopologyException}. Not thread-safe. An application runs the topology as it is
  * when the application is created.
+ *
+ * <p>A topology processes its records in the order of time, as docs/guides/time.md#the-rule describes. These are the details:
+ *
+ * <ul>
+ *   <li>The results of a record have the same place in the order as that record. Among these results, those that have passed fewer
+ *       topics come first, and then the order in the code decides.
+ *   <li>A table forwards every update if a filter, a change of the key or a join follows. Otherwise it forwards only the last update
+ *       of a row in each commit.
+ *   <li>A stream that is joined with its own total gets the total of the earlier records. If such a loop cannot be split into tasks,
+ *       the application runs on one instance or is refused, and {@code plan} says why.
+ *   <li>If your timestamps are whole seconds, a record of 12:00:05 can also wait until another partition has reached 12:00:06.
+ *   <li>With {@code processing.order.max.wait.ms}, the metric {@code splashdam_task_overtaken_records_total} counts the records that
+ *       were overtaken. Watermarks and held records still keep windows open.
+ *   <li>If a table has event times, a row that arrives after an event which needed it is reported as {@code late_for_table}. With an
+ *       unversioned table, so are events and rows that are out of order. These reports count for {@code late.records.max.percent}.
+ *   <li>With watermarks, behind held records and with unsorted input, results are complete, but their order and the times of
+ *       punctuations can vary.
+ *   <li>A record is not reported as late if its row has expired with a time to live, or if your own processor has deleted its state.
+ *   <li>Later windows do not wait for records that your own processor keeps in a store. After a processor or a timestamp extractor,
+ *       stream time advances only when records arrive.
+ *   <li>A window that follows another window needs a grace period if earlier windows are updated out of order, or if merged sessions
+ *       are deleted. It also needs one if records are older than the watermark, or if the first records of a task are out of order.
+ *   <li>In-memory stores keep the windows of unsorted input on the heap.
+ *   <li>All results that one record releases are written in one transaction. With an embedded broker, they must fit into
+ *       {@code uncommitted.max.bytes}. If they take different paths in memory to one operator, they must fit into an eighth of the
+ *       heap.
+ * </ul>
+ *
+ * <p>Applications that are started separately find each other through their topics, as docs/guides/time.md#chains-of-applications
+ * describes. If the writer is closed, the reader usually continues, but keeps its windows open for the writer's unread input. A reader
+ * restarts its tasks when a writer appears, disappears or changes its topology. Kafka's consumers and plugins see the header
+ * {@code _sd}, but topologies and our sinks do not.
+ *
+ * <p>A writer has to be declared with {@code ordered.topics} and {@code upstream.applications} in these cases:
+ *
+ * <ul>
+ *   <li>The reader has windows, joins or filters over the updates of a table. The writer otherwise merges these updates.
+ *   <li>Results of {@code Async.perKey} and {@code Async.unordered}, or of final windows before a processor, are written before the
+ *       reader runs.
+ *   <li>The writer has more than 128 tasks in a stage, or several applications write one table.
+ * </ul>
+ *
+ * <p>The order does not apply to input that a reader has processed before the writer's first start. Records also keep the order of the
+ * log if the number of their sub-topology has changed since they were written.
  */
 public class Topology {
     private final Graph graph;

@@ -113,6 +113,25 @@ import org.jspecify.annotations.Nullable;
  * and Spark's {@code INT96} arrives as an instant. The source stops if a class of its pipeline has a {@code String} for a
  * binary column without an annotation.
  *
+ * <p>In the files of a feed, a column may be added or removed if only applications read the topic, and their classes have no field for
+ * it.
+ *
+ * <p>The index of the known events in {@code state.dir} needs up to 110 bytes for each event. A table needs about 250 bytes of heap
+ * for each row, and the source reads all its files again after each change. A row of a table without a key is rejected.
+ *
+ * <p>If a mirror stops because two files share an id, remove the copy, or read overlapping exports as a feed. Declare
+ * {@code withoutIds()} if the ids begin again in each file, or if later files update rows.
+ *
+ * <p>If the path matches nothing at first, a bounded run fails, and a service waits for a glob or a directory. The numbers in paths
+ * are compared by value, so {@code v9.csv} precedes {@code v10.csv}. Tables of Delta Lake, Iceberg, Hudi and Spark's streaming sink
+ * are refused, because their folders keep superseded rows. Export such a table first.
+ *
+ * <p>If you fill an inbox with {@code rsync}, use {@code --remove-source-files}. On NFS, {@code settle.ms} must exceed the attribute
+ * cache (60 s by default).
+ *
+ * <p>Errors and dead letters name the line, such as {@code orders.csv:17}, until an operator holds or repartitions the record. The
+ * line travels in the header {@code _sdl}.
+ *
  * <p>Immutable: the fields of a copy are set before it is returned.
  */
 public final class DataFiles implements RereadableSourceConnector {

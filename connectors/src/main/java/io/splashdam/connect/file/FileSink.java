@@ -66,6 +66,35 @@ import java.util.Optional;
  *   <li>Each upload has the header {@code Content-MD5}, so buckets with Object Lock work too.
  * </ul>
  *
+ * <p>To write the topic again, give the sink a new name and a new directory. Only the old directory has the records that have expired.
+ *
+ * <p>CSV and Parquet have at most 1,000 columns. A column of the type {@code timestamptz} keeps the instant, but not the offset. In
+ * CSV, {@code types} checks the values, and puts its columns first. A column keeps its type. Only {@code int} becomes {@code long} by
+ * itself, and microseconds become nanoseconds. A change of {@code types} applies to later files. DuckDB needs
+ * {@code union_by_name = true} if columns were added or changed.
+ *
+ * <p>A recalculation writes to {@code .replacement-ID} first, and keeps the old files in {@code .replaced-ID} until the next
+ * recalculation, so the disk needs room for three generations. Readers see the old files until all new files are complete. The files
+ * are then exchanged one by one. In these names, {@code ID} is {@code application.id-NAME}, and old files end in {@code .old}.
+ *
+ * <p>These rules apply to all uses of a bucket:
+ *
+ * <ul>
+ *   <li>The data directory, {@code state.dir} and the source {@code log} need a disk. Other schemes than {@code s3://}, such as
+ *       {@code gs://}, are refused.
+ *   <li>A machine needs no lasting disk. {@code java.io.tmpdir} needs room for {@code roll.bytes} in each partition of a sink, for a
+ *       Parquet object that is being read, and for the topic of {@code restore --topic}.
+ *   <li>A source knows an object by its ETag. If it moves its files, {@code move.to} must be in a bucket too.
+ *   <li>To move or copy objects that have tags, grant {@code s3:GetObjectTagging} and {@code s3:PutObjectTagging}. For a bucket that
+ *       is encrypted with a key of KMS, grant {@code kms:Decrypt} on that key, and for writing also {@code kms:GenerateDataKey}.
+ *   <li>The system properties {@code aws.accessKeyId}, {@code aws.secretAccessKey}, {@code aws.endpointUrl},
+ *       {@code aws.endpointUrlS3}, {@code aws.region} and {@code aws.profile} can replace the variables {@code AWS_ACCESS_KEY_ID},
+ *       {@code AWS_SECRET_ACCESS_KEY}, {@code AWS_ENDPOINT_URL}, {@code AWS_ENDPOINT_URL_S3}, {@code AWS_REGION} and
+ *       {@code AWS_PROFILE}. They apply to all buckets of a process.
+ *   <li>The default region is that of the machine, or else {@code us-east-1}. Single sign-on needs the SDK's artifacts {@code sso} and
+ *       {@code ssooidc}.
+ * </ul>
+ *
  * @param extension the extension of the file names, such as {@code jsonl}
  * @param rollBytes {@code roll.bytes}: the commit with which a file reaches this size is its last one
  * @param rollMs {@code roll.ms}: the time after its first record at which a file gets its final name; 0 for a file per commit
@@ -219,6 +248,10 @@ public record FileSink(
     /**
      * Returns a copy that writes the exact texts to CSV, for programs other than spreadsheets. By default, a text such as
      * {@code =1+1} is written as {@code '=1+1}, so that a spreadsheet does not run it.
+     *
+     * <p>A spreadsheet runs a text that begins with {@code =}, {@code +}, {@code -} or {@code @}. Harmless texts such as {@code -5}
+     * and {@code @ann} are never escaped. A spreadsheet that splits lines at another character than the comma can still find a
+     * formula.
      */
     public FileSink withoutFormulaEscapes() {
         return new FileSink(

@@ -67,6 +67,12 @@ import org.jspecify.annotations.Nullable;
  *   <li>Several programs write to one log, or the clock is set back while several files are unread.
  * </ul>
  *
+ * <p>The usual names of rotated files include {@code app-20261223.log} and {@code app.2026-12-23.1.log.gz}. At its first start, the
+ * source skips the rotated files. Unread rotated files are read in the order of their modification times, so copy them with
+ * {@code cp -a}. If the source recognizes repeated records after an edit, each {@code run} exits with 1 until you accept the results.
+ * To repair the results, change the source to {@code type=files} with {@code mode=mirror}, and run
+ * {@code recalculate --allow source.NAME}.
+ *
  * @param charset the charset of files without a byte order mark; if it is null, UTF-8 is assumed and text is not validated
  * @param maxRecordBytes the size above which a record is rejected
  * @param rotationWaitMs how long a rotated file may still be written to before the next one is read

@@ -33,6 +33,12 @@ import tools.jackson.core.io.JsonStringEncoder;
  * other separators. A title has to be skipped only if there is no key, if one of its fields is the name of the key, or
  * if it fills all columns directly above the header. After an unclosed quote, reading continues with the next line.
  *
+ * <p>The header may follow at most 100 lines of titles. A row with too many or too few fields is rejected.
+ *
+ * <p>The key {@code 17.0} becomes {@code 17} because pandas writes integers so. Other columns keep their text. To join such a column
+ * with these keys, declare it as a {@code Long}, and use {@code String.valueOf(id)}. Put keys such as the version {@code "1.0"} in
+ * quotes. Otherwise a join of tables, or a join with several tasks, stops at them.
+ *
  * @param separator one ASCII character. With a comma, the header of a file may also have semicolons, tabs or {@code |}
  * @param key the column whose text becomes the key; null for no key. Its name may differ in case and separators. Without
  *     quotes, {@code 17.0} gives the key {@code 17}
@@ -151,6 +157,10 @@ public record CsvLines(
     /**
      * Returns a copy that converts the numbers in some columns: in German, {@code 12.000,5} becomes the JSON number
      * {@code 12000.5}. A row with any other text in these columns is rejected.
+     *
+     * <p>Without a locale, the text {@code 12.000} is refused for an integer. For a {@code double}, {@code float} or
+     * {@code BigDecimal} field, it is refused in a file with semicolons, and is twelve in other files. It is always twelve as a
+     * {@code BigDecimal} key, and for a column of fractions in a sink that reads the source's topic.
      *
      * @throws IllegalArgumentException if there are no columns, or the language is unknown
      */

@@ -28,7 +28,12 @@ public record ParquetRows(@Nullable String key, boolean readsBinaryAsString) imp
         return new ParquetRows(column, readsBinaryAsString);
     }
 
-    /** Returns a copy that reads binary columns without an annotation as UTF-8. Impala and old versions of Hive write texts so. */
+    /**
+     * Returns a copy that reads binary columns without an annotation as UTF-8. Impala and old versions of Hive write texts so.
+     *
+     * <p>Without this declaration, such texts are bytes. The source stops if a class of the pipeline has a {@code String} for such a
+     * column, and keys and other readers get hexadecimal digits. Declare real bytes as {@code byte[]}.
+     */
     public ParquetRows withBinaryAsString() {
         return new ParquetRows(key, true);
     }

@@ -35,6 +35,28 @@ import org.jspecify.annotations.Nullable;
  * {@code body_type}. A body that is not an object becomes the field {@code data}. The source answers the
  * {@code OPTIONS} request with which CloudEvents validates an address. If that request has no {@code Authorization},
  * put the token into the URL.
+ *
+ * <p>The port of the console accepts requests too. A request may use {@code Content-Encoding: gzip}, or be a form with the field
+ * {@code payload}.
+ *
+ * <p>If a source protects the other pages of its port, the probes stay open, but show names and reasons only with the token.
+ * {@code curl} needs {@code --location-trusted} for a redirect to another process. If a program opens its own broker with
+ * {@code console.listener}, set {@code console.token} too, because that port is open before the pipeline starts.
+ *
+ * <p>The source verifies these signatures, and recognizes a repeated delivery by its id:
+ *
+ * <ul>
+ *   <li>GitHub signs in {@code X-Hub-Signature-256}. The id is the header {@code X-GitHub-Delivery}.
+ *   <li>Stripe signs in {@code Stripe-Signature}. The id is the field {@code id}.
+ *   <li>Standard Webhooks use {@code webhook-id}, {@code webhook-timestamp} and {@code webhook-signature} ({@code v1}), and Svix uses
+ *       the same with {@code svix-}. The id is the header {@code webhook-id} or {@code svix-id}.
+ *   <li>A CloudEvent has no signature. It is recognized by its body and the headers {@code ce-source} and {@code ce-id}, or the fields
+ *       {@code source} and {@code id}.
+ * </ul>
+ *
+ * <p>A signed time must be within five minutes of the source's clock. To change a secret, restart with the new secret as
+ * {@code secret} and the old one as {@code previous.secret}, and then change it at the sender. A request with an
+ * {@code Idempotency-Key} counts as repeated only if it has the same body.
  */
 public abstract sealed class HttpSource implements SourceConnector {
     /** Specifies how a sender signs its requests. All schemes use HMAC-SHA256. */

@@ -100,6 +100,37 @@ import java.util.Optional;
  *       15 seconds. Both instances must log in as the same user.
  * </ul>
  *
+ * <p>If the table is gone at a start, or {@code table} names a new one, the sink writes its topics again. An emptied table is written
+ * again only if it has a key and is the pipeline's own. If the pipeline's own table is from before a recalculation, the sink stops
+ * until you empty the table or use {@code recalculate --all}.
+ *
+ * <p>MySQL's default collation treats {@code North} and {@code north} as equal, as do SQLite's {@code NOCASE} and PostgreSQL's
+ * {@code citext}. A record that would change the row of another spelling is rejected. To keep both rows, give the column the collation
+ * {@code utf8mb4_0900_bin} in MySQL, or {@code utf8mb4_nopad_bin} in MariaDB.
+ *
+ * <p>The index of the rows needs up to 220 bytes for each row. To avoid it, give the records the key of their row with
+ * {@code selectKey(…).repartition()}. If that input is not sorted by time, keep the newest event with {@code groupBy(…).reduce(…)}
+ * instead. These rules hold for each sink with keyed rows.
+ *
+ * <p>The sink switches a SQLite file to {@code journal_mode=WAL}, so the file must be on a local disk. SQLite keeps about 16 digits,
+ * so a longer decimal can be rejected unless its column is {@code REAL} or {@code TEXT}.
+ *
+ * <p>MySQL and MariaDB require a unique index of exactly the {@code key.columns}. New tables with text keys require MariaDB or MySQL
+ * 8.0.17, and a key has at most 255 characters.
+ *
+ * <p>For changes from Debezium, create columns of rare types yourself, because {@code auto.create} makes {@code text} and
+ * {@code jsonb} of them. Without the settings of samples/postgres, Debezium drops {@code NaN} and types such as {@code jsonpath}, and
+ * converts the days of an interval to hours. With them, Debezium 3.7 still changes these types of PostgreSQL:
+ *
+ * <ul>
+ *   <li>It converts a {@code time with time zone} to UTC. {@code time.precision.mode=structured} prevents that, but cannot convert
+ *       {@code 24:00} in a plain {@code time}.
+ *   <li>It omits the length of a {@code bit varying}, so the sink rejects the value. Use the source {@code jdbc}.
+ *   <li>It omits the values or the bounds of arrays of intervals or composite types, and of arrays with several dimensions or other
+ *       bounds. Use the source {@code jdbc}.
+ *   <li>It writes the types of PostGIS as a record that the sink rejects. Use Debezium's own JDBC sink.
+ * </ul>
+ *
  * @param columns the columns to write, each from the field with its name; other fields are ignored. If there are none,
  *     all columns of the table are used, and a record with a field that has no column is rejected
  * @param keyColumns a record upserts the row with the same values in these columns. A record without a value deletes
@@ -147,8 +178,7 @@ public record JdbcSink(
 
     /**
      * Returns a copy of this sink that upserts: a record updates the row with the same key, or else inserts a row.
-     * The records of a row must be in one partition.
-     * If the records have another key, call {@code selectKey(…).repartition()} first.
+     * If the records of a row are in different partitions, the one with the newest timestamp wins.
      *
      * @param keys the columns of a primary key or unique constraint
      */

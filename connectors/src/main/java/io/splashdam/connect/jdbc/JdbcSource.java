@@ -60,6 +60,32 @@ import org.jspecify.annotations.Nullable;
  * <p>H2's {@code ARRAY}, {@code ROW} and {@code JAVA_OBJECT} are rejected. So is a blob of SQLite outside a
  * {@code BLOB} column.
  *
+ * <p>Give rows with NULL in either column a value, or read a query such as
+ * {@code (SELECT id, cents, COALESCE(updated, created) AS changed FROM orders) o}. After a change of {@code table}, use
+ * {@code recalculate --reread NAME}. With a timestamp column, a row is read only when no further row can get the same timestamp. With
+ * {@code DATE}, that is the next day. To compare all rows with another {@code max.rows} or {@code refresh.ms}, replace the setting
+ * {@code incrementing} with {@code key}.
+ *
+ * <p>Rows can be missed unless you set the delay in these cases:
+ *
+ * <ul>
+ *   <li>A value can be older than its transaction, as when a program takes timestamps from its own clock.
+ *   <li>MySQL is a replica, or a cluster with several writers.
+ *   <li>A query of MySQL has {@code WITH} or {@code LIMIT}, or takes its id from an expression, a {@code UNION}, a nested query or a
+ *       view.
+ *   <li>In SQLite, a transaction that updates a row is still open after the second of its timestamp. The delay requires the text
+ *       format of {@code CURRENT_TIMESTAMP} there.
+ * </ul>
+ *
+ * <p>With the query {@code orders JOIN lines} and the id of the order, a row is missed if a later transaction adds the first line.
+ * Select the id of the line instead. With {@code timestamp} in PostgreSQL, give the source's user a role with
+ * {@code GRANT pg_read_all_stats}. Otherwise a start waits for the open transactions of other users.
+ *
+ * <p>In the JSON of a row, numbers and {@code money} keep all their digits, or are {@code "NaN"}, {@code "Infinity"} or
+ * {@code "-Infinity"}. Binary values are hexadecimal digits with PostgreSQL's prefix. A timestamp looks like
+ * {@code "2026-11-21T20:00:00.123456"}, with an offset if it has a zone. All other types except booleans, such as dates, {@code uuid},
+ * {@code json} and arrays, have the text representation of the database.
+ *
  * @param table a name, or a query in parentheses with an alias
  * @param incrementing a column that identifies a row and whose values only grow; a NULL stops the source
  * @param timestamp the column with the time of the last change, so that changed rows are read again; null reads only

@@ -25,6 +25,9 @@ import java.util.Set;
  * JdbcTableSource.of(shop, "products").keyedBy("sku").refreshing(Duration.ofMinutes(1))
  * }</pre>
  *
+ * <p>Of several changes between two readings, only the last one arrives, and a stream does not find a row that is newer than the last
+ * reading. If a lookup table becomes empty, its topic keeps the rows until the table has a row again.
+ *
  * @param table a name, or a query in parentheses with an alias
  * @param keyColumns {@code key}: the columns that identify a row; empty for the primary key. The key of a record is the text of
  *     one column, or a JSON object with several. A row is rejected if its key is NULL, or is that of another row

@@ -5,7 +5,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Describes an external system to read from. Immutable; a new {@link Source} is opened after each failure. */
+/**
+ * Describes an external system to read from. Immutable; a new {@link Source} is opened after each failure.
+ *
+ * <p>A snapshot is existing data that a source finds at once. An append that pauses can become several snapshots, and windows wait
+ * only briefly between them. If a program writes unsorted lines slowly, let it move a finished file into place, or raise
+ * {@code late.records.wait.ms}.
+ */
 public interface SourceConnector extends Connector {
     /**
      * Opens the source at the last committed offsets.

@@ -30,6 +30,20 @@
  *   <tr><td>{@link RowSink}</td><td>a record changes only the fields that it has</td><td>before each {@code write}</td></tr>
  *   <tr><td>{@link ScratchTarget.Factory}</td><td>a benchmark needs a temporary target</td><td>by {@code perf}</td></tr>
  * </table>
+ *
+ * <p>A connector without these interfaces has these limits:
+ *
+ * <ul>
+ *   <li>Without {@code RereadableSourceConnector}, the topic is the only copy of the records.
+ *   <li>Without {@code RepeatingSource}, repeated records are not reported.
+ *   <li>Without {@code KeyedSinkConnector}, the sink gets no corrections after a recalculation or a rollback, and an older record can
+ *       overwrite a newer one.
+ *   <li>Without {@code ReplacingSinkConnector}, a recalculation keeps the old results, and sends only new ones.
+ *   <li>Without {@code RewindableSinkConnector}, a rollback names the records that you have to remove.
+ *   <li>Without {@code BufferingSink}, a bounded run can end before readers see its records.
+ *   <li>Without {@code RowSink}, a keyed sink gets no part of a record that is older than its row.
+ *   <li>Without {@code ScratchTarget.Factory}, {@code perf --include-sink} writes to the real target.
+ * </ul>
  */
 @NullMarked
 package io.splashdam.pipeline.connector;

@@ -49,6 +49,14 @@ import org.jspecify.annotations.Nullable;
  * <p>If the broker requires a login, so does this server: the name and password of a user with READ on the application's
  * group (HTTP Basic). It then uses HTTPS unless it listens on loopback. Otherwise it should listen only in a trusted
  * network. Thread-safe.
+ *
+ * <p>A query in Java for a key that does not exist costs a request to each instance, because its producer may have any partitioner.
+ * {@code store(StoreQueryParameters)} reads only its own instance. If the servers require logins and are not on loopback, the
+ * instances use HTTPS, so the JVM must trust their certificates.
+ *
+ * <p>Keys and values with a schema have the JSON of {@code splashdam consume}. If their schema cannot be fetched, they are
+ * {@code {"undecoded": REASON, "hex": BYTES}}. A request is redirected until an instance has the key, or all have been searched. A
+ * standby redirects to the active instance.
  */
 public final class StateServer implements AutoCloseable {
     private static final String KEY_STORE = "javax.net.ssl.keyStore";

@@ -21,6 +21,17 @@ import java.util.function.Predicate;
  *
  * <p>A single window after the call makes all branches of the call wait for a slow call.
  *
+ * <p>{@code call.id()} names the source record, as in {@code orders-3-1024-TOPIC_ID}, and survives repartitionings, delays, joins with
+ * a table, and a reset. Aggregates, cached updates of tables, and the results of stream joins and punctuations have no id. A topic
+ * that is created again gives new ids.
+ *
+ * <p>A slow call blocks other keys only with {@code ordered}, if a later operator such as a window observes the order, or if 8,192
+ * records wait for their keys. The console and the log name such a call. {@code close} waits 5 seconds for open calls.
+ *
+ * <p>While open calls are stored, a start with changed operators is refused. If a call always fails, change its function in the
+ * previous version, or set {@code processing.exception.handler}. To give waiting records serdes, use
+ * {@code mapAsync(mapper, how, Held.with(keys, values))}.
+ *
  * @param maxInFlight the maximum number of calls per task that have started and whose results have not been forwarded.
  *     The task stops reading when the same number of further calls could start.
  * @param timeoutMs the timeout of each attempt

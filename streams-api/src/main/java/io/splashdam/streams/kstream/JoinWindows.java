@@ -15,6 +15,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A late record is never reported as having no partner. The exception is {@code processing.order=arrival} without
  * watermarks or {@code withLateRecords}, where it is joined with null, as in Kafka Streams.
+ *
+ * <p>A record is late if either side has passed the end of the record's window plus the grace period. With a window of one minute, a
+ * ride of 12:00 is late after a ride or a payment of 12:02. A late record is still joined with the remaining partners, and is dropped
+ * or saved only if there are none. It is never reported as having no partner, because its partner may have been deleted.
  */
 public class JoinWindows extends Windows<Window> {
     /** How much earlier a record of the other stream may be, in milliseconds. */

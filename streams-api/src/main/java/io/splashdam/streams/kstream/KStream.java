@@ -887,7 +887,7 @@ public interface KStream<K, V> {
 
     /**
      * Forwards each record when the wall clock has passed its timestamp by {@code delay}. The record waits in a state
-     * store and keeps its timestamp and headers, so that later windows need watermarks or a grace period. Kafka
+     * store and keeps its timestamp and headers. Later windows and joins of streams wait for it. Kafka
      * Streams does not have this method.
      *
      * <pre>{@code
@@ -957,6 +957,22 @@ public interface KStream<K, V> {
      * (KIP-655). A dropped record does not extend the period. Records without a key are always forwarded. A key is
      * remembered for two periods of event time, so a duplicate may arrive one period late. Kafka Streams does not have
      * this method.
+     *
+     * <p>The period applies in both directions, so with ten minutes, a record of 12:00 also drops a copy of 11:55. A record that
+     * arrives more than one period late is forwarded, and is reported as {@code late_for_result}. If you lengthen the period, only a
+     * recalculation brings back the ids that have been forgotten.
+     *
+     * <p>These rules apply to a function for the id:
+     *
+     * <ul>
+     *   <li>An id is a string, number, record or list, and a record whose id is null is forwarded. Ids are forgotten if you rename
+     *       their class, or move a class that {@code withTypes} does not declare.
+     *   <li>A function for the id costs two repartitionings, because the records keep their keys and their order.
+     *       {@code selectKey(id).deduplicate(period)} costs one.
+     * </ul>
+     *
+     * <p>An application with {@code deduplicate} uses transactions even with {@code at_least_once}, because a crash could otherwise
+     * lose records.
      *
      * @throws IllegalArgumentException if the period is null or negative
      */

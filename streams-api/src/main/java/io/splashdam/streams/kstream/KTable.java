@@ -61,6 +61,9 @@ public interface KTable<K, V> {
      *         .toList())
      * }</pre>
      *
+     * <p>This method works on any table, and has no store. If you change the keys that its function returns, the rows with the earlier
+     * keys are not deleted.
+     *
      * @param mapper is called by several threads, never with null. It is also called for the previous value, and must
      *     return the same keys as before. Different keys of this table must give different keys of rows
      */
@@ -674,6 +677,22 @@ public interface KTable<K, V> {
      * <pre>{@code
      * players.top(3, (name, player) -> player.team(), Comparator.comparing(Player::score))
      * }</pre>
+     *
+     * <p>These rules apply to all rankings:
+     *
+     * <ul>
+     *   <li>A ranking keeps all rows in a second store, {@code <store>-rows}, and an update takes logarithmic time. The state of
+     *       {@code topPerWindow} expires with its windows.
+     *   <li>Rows use the serdes of their table. Groups need {@code withTypes}, a default key serde, or the key serde of
+     *       {@code Materialized}.
+     *   <li>A new length or comparator applies with the next update of each group, and to final results from the next window on.
+     *   <li>Give the store a new name if you change the groups, or if a new comparator moves only a few rows of a large group.
+     *       Splashdam tests a comparator with only 1,000 rows of a group, so it can miss such a change. The new store of {@code top}
+     *       is filled from its table.
+     *   <li>{@code topPerWindow} does not support your own subclasses of {@code Windows}.
+     *   <li>An application with a ranking uses transactions even with {@code at_least_once}, because a crash could otherwise lose
+     *       records.
+     * </ul>
      *
      * @param group returns the group of a row, or null to leave the row out
      * @param order is called by several threads. A changed order applies with the next update of each group

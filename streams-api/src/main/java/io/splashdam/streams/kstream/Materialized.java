@@ -56,6 +56,52 @@ import org.jspecify.annotations.Nullable;
  * not filled. Neither are other stores of windows, {@code toTable} behind another operator, and {@code transformValues}
  * with stores of its own.
  *
+ * <p>A refused change can be confirmed with {@code state.changes.allow}, whose value is {@code NAME}, {@code NAME@HASH} or
+ * {@code NAME@input}. A confirmation recalculates nothing, and has these effects:
+ *
+ * <ul>
+ *   <li>A new store for a stream that has been read starts empty, and so does a store whose changelog was deleted.
+ *   <li>A removed unnamed store, {@code suppress}, or repartition topic with unread records gives up its data. An aggregate behind the
+ *       {@code suppress} needs a new name, or it miscounts.
+ *   <li>A store without a changelog gives up its data if it gets a changelog, or moves to another sub-topology.
+ *   <li>If {@code topology.optimization} is switched on, the table is rebuilt, without the rows that its input has deleted.
+ *   <li>With another class of a serde, a longer grace period, another session gap or another join window, the data stays. Expired
+ *       windows that open again start empty.
+ *   <li>If a join of tables becomes inner, left or outer, old rows stay until they are updated.
+ *   <li>If the fields or the form of a key change, the entries whose keys get other bytes are lost.
+ *   <li>A renamed field of a value loses its values. Keep them with {@code @JsonAlias("old")}, or keep the name in a schema.
+ * </ul>
+ *
+ * <p>These changes need a further step before you confirm them:
+ *
+ * <ul>
+ *   <li>End the input if you remove {@code onWindowClose}, add final results to sessions, change from {@code untilTimeLimit} to
+ *       {@code untilWindowCloses}, or add {@code untilWindowCloses} before a {@code groupBy}.
+ *   <li>Give the aggregate of a table a new name if you change the kind of a join, or add {@code onWindowClose}, before its
+ *       {@code groupBy}. Otherwise it miscounts.
+ *   <li>If stored values would be unreadable, as after narrowing a field or renaming a class of {@code withTypes}, confirm only if no
+ *       such value is left.
+ *   <li>Confirm a change of a repartitioning, its partitioner or its key serde only if each key stays in its partition. A new
+ *       {@code map} before {@code groupByKey} is such a change, but {@code mapValues} is not.
+ *   <li>For another {@code exchange}, drain and stop the application, as docs/operating/scaling.md#changing-the-exchange describes. If
+ *       windows behind a repartitioning would lose their order, keep {@code exchange=local}.
+ * </ul>
+ *
+ * <p>{@code state.changes=warn} logs the differences and starts, unless the number of tasks has changed. The definitions of the stores
+ * are in the topic {@code APPLICATION_ID-store-definitions}. If they are missing, as after a takeover from Kafka Streams, only the
+ * names are checked.
+ *
+ * <p>The check does not notice if two unnamed counts of one topic change places.
+ *
+ * <p>The start is refused if a stored key has a {@code BigDecimal} with trailing zeros. If the keys of a table's input have such
+ * zeros, leave {@code reuse.ktable.source.topics} out of {@code topology.optimization}.
+ *
+ * <p>A new store is filled from its table for {@code count}, {@code reduce}, {@code aggregate}, a materialized {@code filter} or
+ * {@code mapValues}, and joins of tables.
+ *
+ * <p>No confirmation is possible for another kind of store, other windows of an aggregation, another schema of keys, or another
+ * standard serde, as from {@code Long} to {@code Double}.
+ *
  * @param <S> the type of the store; it is only checked by the compiler
  */
 public class Materialized<K, V, S extends StateStore> {
@@ -260,6 +306,13 @@ public class Materialized<K, V, S extends StateStore> {
      * Deletes rows that have not been updated for {@code ttl} of event time, and forwards the deletions. Event time
      * advances with the records that update or join the table, or with the watermarks of its task. Kafka Streams does
      * not have this method.
+     *
+     * <p>An expired row is deleted before the next record of its key is processed, or else with one of the next commits. With
+     * {@code thenByWallClock()}, rows also expire while the input is idle. A second store, {@code <store>-expiry}, indexes the rows.
+     *
+     * <p>Windows, versioned stores, global tables and aggregations of a grouped table have no time to live. For windows, use
+     * {@code withRetention}. A processor can use {@code Stores.timestampedKeyValueStoreBuilder(…).withTtl(duration)}, which forwards
+     * no deletions.
      *
      * @throws IllegalArgumentException if the time is less than 1 ms
      * @throws TopologyException if the store is versioned

@@ -11,6 +11,14 @@ import org.jspecify.annotations.Nullable;
  * Specifies how often an operator is retried for a record: {@code Retry.after(Duration.ofSeconds(1),
  * Duration.ofMinutes(1)).withDeadLetters("orders-dead")}. Immutable. Kafka Streams does not have this class.
  *
+ * <p>Errors of the topology itself, such as a wrong serde, are never retried. A later join gives the record the row that is current at
+ * the retry, unless the table is versioned.
+ *
+ * <p>A repeated record and its results have the headers {@code splashdam.retry.attempt}, {@code .reason}, {@code .origin} and
+ * {@code .name}. A dead letter also has {@code .step}, {@code .id}, {@code .timestamp}, and the {@code __streams.errors.*} headers of
+ * Kafka Streams. With {@code withTypes}, collections, generic records and rankings are replayed from the headers {@code .key.type} and
+ * {@code .value.type}. An edit of such a value has no effect. Dead letters from before a recalculation or a {@code reset} are refused.
+ *
  * @param pauses the pause before each attempt after the first
  * @param isRetried returns true for the exceptions that are retried
  * @param deadLetterTopic receives the records whose last attempt has failed; if null, the processing exception

@@ -8,6 +8,9 @@ import java.util.Objects;
 /**
  * Specifies how long the changes of a table are held back, so that only the last of several is forwarded (KIP-328):
  * {@code counts.suppress(Suppressed.untilWindowCloses(BufferConfig.unbounded()))}. Immutable.
+ *
+ * <p>A buffer with a limit, such as {@code BufferConfig.maxRecords}, forwards its oldest key early. With {@code shutDownWhenFull}, the
+ * application stops instead. That limit does not apply while time waits for earlier records, which it does on live input.
  */
 public interface Suppressed<K> {
 

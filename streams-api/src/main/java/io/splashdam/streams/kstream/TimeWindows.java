@@ -27,6 +27,19 @@ import org.jspecify.annotations.Nullable;
  * retention. They also keep their windows for held records, so use watermarks with {@code idleAfter} if an input can be
  * quiet for long. A store from your own supplier keeps nothing beyond its retention. The join has a result for each
  * change of either table.
+ *
+ * <p>A record that {@code withLateRecords} saves gets the headers {@code splashdam.late.window.start}, {@code .window.end} and
+ * {@code .closed.up.to}, in milliseconds as text.
+ *
+ * <p>With {@code backfill=true}, no window closes before the end of the input. When the producer has finished, call {@code endInput}
+ * or {@code Pipeline.run}, or start again without the setting. Windows that an earlier run has closed stay closed.
+ *
+ * <p>A delayed record can begin a second session after the result of the first, and is then reported as {@code late_for_result}.
+ *
+ * <p>A table keeps a window for its retention, by default the size of the window plus the grace period, unless the window stays open.
+ * A record that looks up an older window is dropped as late. Give the table a longer {@code Materialized.withRetention} to look
+ * further back, or to join final results after a change of their key. For one final result of two tables of windows, use
+ * {@code cogroup} and {@code suppress}.
  */
 public final class TimeWindows extends Windows<TimeWindow> {
     /** The size of a window in milliseconds. */

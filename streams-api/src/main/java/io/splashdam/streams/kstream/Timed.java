@@ -41,6 +41,27 @@ import org.jspecify.annotations.Nullable;
  * {@code notFollowedBy}, it has the waiting records and their deadlines. That operator keeps the latest 64 followers of
  * a key, and those that are at most one duration apart count as one. No follower is removed before the records that it
  * may follow have been read up to it.
+ *
+ * <p>These rules apply to all operators with timers:
+ *
+ * <ul>
+ *   <li>For {@code notFollowedBy}, a payment with the same timestamp as its order counts as following it. With the same stream on both
+ *       sides of {@code notFollowedBy}, each record would therefore follow itself; use {@code silentFor} for that case.
+ *   <li>As with windows, only records that reach the operator advance its time in a bounded run. If a {@code filter} removes all
+ *       records after 14:30, a deadline of 14:30 waits for the next run. {@code --close-windows} also makes {@code silentFor} report
+ *       the last record of every key.
+ *   <li>Records with the same timestamp keep their order of arrival, and precede the timers of that time. A result has the time of its
+ *       record or timer, and later windows wait for it.
+ *   <li>In a pipeline, {@code notFollowedBy} remembers a payment as long as windows stay open, so a late order still finds it.
+ *       {@code keepInput} or {@code windows.open.ms} limits this state. Outside of a pipeline, the default is one duration. An order
+ *       whose payment may have been removed is reported as late, and is not forwarded.
+ *   <li>A function that throws an exception changes nothing. If the exception handler continues, or after {@code resume --skip}, the
+ *       record or timer is skipped.
+ *   <li>The stores {@code NAME-waiting}, {@code NAME-timers} and {@code NAME-state} can hold input records, so a changed class of the
+ *       input is a change of the state.
+ *   <li>For {@code silentFor} and {@code process}, each input can refute an absence.
+ *   <li>With {@code withRecordsAtOnce()}, only the timers wait, and records are passed in the order in which they are read.
+ * </ul>
  */
 public final class Timed {
     static final Timed DEFAULT = new Timed(null, 0, false);

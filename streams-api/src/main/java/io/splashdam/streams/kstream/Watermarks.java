@@ -27,6 +27,20 @@ import java.time.Duration;
  * <p>With {@code thenByWallClock}, time does not pass the last poll of a source. After a freeze of the process, it
  * stands still for two seconds, so that waiting records are read first.
  *
+ * <p>Without watermarks, stream time waits for unsorted input. To find such records, a task first scans its backlog, which is faster
+ * if you pass an accessor directly, as in {@code withEventTime(Order::placed)}.
+ *
+ * <p>Watermarks still apply after a repartitioning. If you write to a topic and read it again, declare them for the reader too.
+ * Watermarks are refused for {@code builder.table}, {@code at_least_once} and {@code exchange=topic}.
+ *
+ * <p>Later windows and joins wait for held records also through topics and restarts. Without watermarks, later windows wait only a
+ * minute for a quiet partition. Suppose that final sums by minute are added up by hour, and that {@code clicks-1} falls silent at
+ * 12:58. The hour closes a minute after {@code clicks-0} has passed 13:00, and a click of 12:59 is then late.
+ *
+ * <p>A timestamp that is further ahead of the wall clock than {@code timestamp.ahead.max.ms} does not advance time. Up to three such
+ * records in a row do not delay the records after them. Topics that Splashdam creates accept such timestamps, but retention by time
+ * then deletes neither that record nor the records after it until it has expired.
+ *
  * @param outOfOrdernessMs how much older than the latest record of its partition a record may be, in milliseconds
  * @param idleAfterMs after how many milliseconds without new records a partition is idle and no longer holds the
  *     watermark back, by the wall clock. Only a partition that has been read to its end becomes idle. {@link #NEVER}

@@ -39,6 +39,19 @@ import java.util.stream.Collectors;
  * <p>Events are stored with the serde of the stream. A record that completes or refutes the oldest partial match may
  * exceed the limit of events. An edited condition counts like any other edited function. If it throws an exception for
  * a kept event, the error names that event, and a skip removes it.
+ *
+ * <p>In a condition, a {@code Match} has the events before the tested one, including those that a repeated step has taken so far.
+ * Records without a key or a value are dropped. Records with the same time keep the order in which they are read.
+ *
+ * <p>An incomplete match begins after the last event of the previous incomplete one. A repetition at the end of a pattern takes only
+ * its least number of events, and an optional step at the end takes none. The result has the time at which the match became certain. A
+ * condition with two parameters is called for each partial match of the key.
+ *
+ * <p>A late record takes its place among the events that its key still keeps, but changes no earlier result. A result that depends on
+ * an absence is reported only when that absence is known. If a payment of 12:05 is processed before its order of 12:03, the order is
+ * reported as late, and not as unpaid.
+ *
+ * <p>After you have confirmed a change of the steps, the new pattern sees only the events that the previous one has kept.
  */
 public final class Pattern<V> {
     /** The default of {@link #withLimit}. */

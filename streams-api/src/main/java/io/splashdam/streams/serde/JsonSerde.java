@@ -49,6 +49,46 @@ import tools.jackson.databind.json.JsonMapper;
  *
  * <p>In a list or a map, each element of a sealed interface, or of a class with {@code @JsonTypeInfo}, names its class. {@code
  * Consumed.of(Event[].class)} reads such a list.
+ *
+ * <p>To write a field that is not public and has no getter, add {@code @JsonProperty}. Add {@code transient} or {@code @JsonIgnore} to
+ * leave it out.
+ *
+ * <p>The input of a sealed interface may omit {@code @type} if exactly one class has its fields. {@code withTypes} writes
+ * {@code @type}, but {@code JsonSerde.of(Deposit.class)} does not.
+ *
+ * <p>{@code JsonSerde.of(type, mapper)} uses only the rules of your own mapper. To start from the rules of this class, except those
+ * for sealed interfaces, call {@code JsonSerde.newMapper().rebuild()}. The annotations of {@code com.fasterxml.jackson.annotation},
+ * such as {@code @JsonProperty}, belong to both Jackson 2 and 3. A serde of your own can still use Jackson 2.
+ *
+ * <p>The fields of a record read these forms of exports:
+ *
+ * <ul>
+ *   <li>{@code unitPrice} also reads {@code unit_price}, {@code Unit Price} and {@code UNIT_PRICE}.
+ *   <li>A {@code boolean} reads {@code true}, {@code t}, {@code yes}, {@code y} and {@code 1}, and their opposites.
+ *   <li>An enum reads the name of a constant, in upper or lower case. Other names are refused, unless a constant has
+ *       {@code @JsonEnumDefaultValue}.
+ *   <li>An {@code int} or {@code long} also reads {@code 5.0} and {@code 1e3}, but not {@code 1.5}.
+ *   <li>A {@code double} also reads {@code NaN}, {@code inf} and {@code Infinity}. A fraction becomes the nearest {@code double}.
+ *   <li>A {@code BigDecimal} has the digits of the file. {@code sqlite3 -json} writes 19.99 as {@code 19.989999999999998436}, so
+ *       prefer its CSV.
+ *   <li>A {@code List}, a {@code Set} or an array reads JSON, or an array of PostgreSQL such as {@code {a,"b c"}}.
+ *   <li>A {@code LocalDate} reads any date that can mean only one day, such as {@code 2026-03-02}, {@code 2 Mar 2026} or
+ *       {@code 25/03/2026}. In {@code 02.03.2026}, the day precedes the month.
+ *   <li>A {@code LocalDateTime} reads such a date with a time, as in {@code 2026-01-01 00:46:40}, or alone for midnight. An
+ *       {@code Instant} or {@code OffsetDateTime} reads such a time with {@code Z}, {@code +05:30} or {@code UTC}.
+ *   <li>An empty field of CSV is null, and {@code ""} is an empty string. However, {@code psql --csv} and pandas write an empty string
+ *       as an empty field.
+ * </ul>
+ *
+ * <p>The pattern of {@code @JsonFormat} also applies to writing. When clocks are set back, a local time occurs twice. A field with
+ * {@code timezone} refuses such a time, while {@code withEventTime} takes the earlier instant.
+ *
+ * <p>If a file or a table has no column for a field, the application stops, and no handler or {@code --skip} passes such input. If the
+ * column is new, a recalculation reads the table of a database again.
+ *
+ * <p>A new class of a sealed interface can change existing keys, because a key has {@code @type} only if two classes have the same
+ * fields. If you add {@code Withdrawal(long cents)} beside {@code Deposit(long cents)}, the key {@code {"cents":5}} becomes
+ * {@code {"@type":"Deposit","cents":5}}.
  */
 public final class JsonSerde<T> implements Serde<T> {
     static final ObjectMapper DEFAULT_MAPPER = JsonCodec.asDefault(MapperRules.builder());

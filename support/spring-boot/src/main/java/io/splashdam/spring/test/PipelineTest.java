@@ -22,6 +22,8 @@ import org.springframework.core.annotation.AliasFor;
  * }</pre>
  *
  * Test classes with equal annotations share their context, and so their records. {@code @DirtiesContext} gives each its own.
+ *
+ * <p>A pipeline that fails never ends the process of a test.
  */
 @Documented
 @Inherited
