@@ -8,6 +8,27 @@ import java.util.function.Consumer;
 /**
  * Holds the options of a move to a cluster, such as {@code new MoveOptions().skipGroup("billing").dryRun()}.
  * No argument may be null. Not thread-safe.
+ *
+ * <p>A move is refused if the cluster has a topic or group with one of the names of the pipeline, and fails if a client
+ * uses the old log meanwhile. The pipeline cannot start on the new cluster before the move is complete. These rules apply too:
+ *
+ * <ul>
+ *   <li>Topics keep their own settings, and get the replication factor of the cluster unless they declare
+ *       {@code topic.NAME.replication.factor}. They also keep their retention, {@code max.message.bytes} and
+ *       {@code message.timestamp.*} if the defaults of the cluster are stricter.
+ *   <li>If the cluster refuses old timestamps, give the pipeline
+ *       {@code topic.message.timestamp.before.max.ms=9223372036854775807} for its later changelogs.
+ *   <li>The move warns about records that the retention of Apache Kafka would delete at once, or refuses if they are
+ *       unread.
+ *   <li>Records that have been read can get higher offsets. Gaps among unread records, such as aborted transactions,
+ *       become aborted blank records. After a rollback, this applies to the whole topic of a sink {@code file}.
+ *   <li>Consumer groups continue at the same records. Share groups continue at their first unfinished record, so they
+ *       can get later records again.
+ *   <li>An HTTP request without a response is repeated with the same {@code Idempotency-Key}. If the pipeline was
+ *       killed and has not run since, {@code mapAsync} repeats its open calls with other ids.
+ *   <li>The new cluster does not know which dead letters you have replayed, and those of steps and of {@code retry}
+ *       cannot return to their step. Savepoints do not apply there.
+ * </ul>
  */
 public final class MoveOptions {
     final SharedOptions shared = new SharedOptions();

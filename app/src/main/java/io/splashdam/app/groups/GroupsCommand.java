@@ -28,7 +28,12 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Implements {@code splashdam groups}, with the options of Kafka's {@code kafka-consumer-groups}. */
+/**
+ * Implements {@code splashdam groups}, with the options of Kafka's {@code kafka-consumer-groups}.
+ *
+ * <p>{@code --all-topics} includes the partitions of the group's topics in which it has not committed, and so does the
+ * lag. With {@code --shift-by} and {@code --to-current}, these partitions are left out.
+ */
 @Command(
         name = "groups",
         description =

@@ -27,7 +27,12 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Implements {@code splashdam stores}, which prints the state stores of an application from their changelogs. */
+/**
+ * Implements {@code splashdam stores}, which prints the state stores of an application from their changelogs.
+ *
+ * <p>The entries are sorted by the bytes of their keys, and bytes that are not text appear after {@code 0x}. With
+ * {@code -o json}, each entry is a line as in {@code consume}.
+ */
 @Command(
         name = "stores",
         description = {

@@ -7,7 +7,11 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Verifies that the simulation detects each injected defect. */
+/**
+ * Verifies that the simulation detects each injected defect.
+ *
+ * <p>One of 100 seeds must detect each defect. {@code -Dsimulation.detections=100} counts the seeds that detect it.
+ */
 @ExtendWith(QuietLogging.class)
 class DefectDetectionTest {
     private static final int SEEDS = 100;

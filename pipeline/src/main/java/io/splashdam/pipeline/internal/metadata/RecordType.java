@@ -8,8 +8,8 @@ import tools.jackson.databind.ObjectMapper;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Describes one type of a pipeline's own records. A record has the key {@code TYPE/NAME}. docs/internals/formats.md lists the
- * types. Immutable.
+ * Describes one type of a pipeline's own records. A record has the key {@code TYPE/NAME}. docs/internals/formats.md has the
+ * rules for a new type. Immutable.
  *
  * @param id begins the keys, and contains no slash
  */

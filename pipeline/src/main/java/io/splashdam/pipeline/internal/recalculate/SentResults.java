@@ -27,7 +27,9 @@ import org.jspecify.annotations.Nullable;
  * a later replay may have them again. Used by one thread.
  */
 final class SentResults {
+    /** Both types are named by the topic. */
     private static final RecordType<Kept> TYPE = RecordType.of("sent-results", Kept.class);
+
     private static final RecordType<Hashes> WITHDRAWN = RecordType.of("withdrawn-results", Hashes.class);
 
     private final PipelineRecords records;

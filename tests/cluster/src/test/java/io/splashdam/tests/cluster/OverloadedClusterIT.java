@@ -27,7 +27,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Lets kcat write more than three nodes with default settings can take. See docs/operating/cluster.md#failures. */
+/**
+ * Lets kcat write more than three nodes with default settings can take. See docs/operating/cluster.md#failures.
+ *
+ * <p>The options are {@code -Doverload.products=KAFKA}, {@code -Doverload.limits=DISK,CPU},
+ * {@code -Doverload.seconds=60} and {@code -Doverload.producers=4}.
+ */
 class OverloadedClusterIT extends ClusterFixture {
     private static final TopicPartition LOAD = new TopicPartition("load", 0);
 

@@ -30,6 +30,18 @@
  *
  * <p>Controllers are separate nodes without cluster formation and snapshots. Brokers get their images from the
  * simulation, and keep their directory id when they lose a disk.
+ *
+ * <p>Each run has ten simulated seconds of faults. {@code ClusterSimulationTest} has a model of the controller,
+ * {@code QuorumSimulationTest} has Kafka's controllers, and {@code OverloadSimulationTest} overloads the cluster.
+ *
+ * <p>Add a check of replicas to {@code ReplicaObserver}. For a history that few seeds contain, add a script as in
+ * {@code PublishedHistoriesTest}, {@code RareHistoriesTest}, {@code DamageHistoriesTest} or
+ * {@code UncleanRecoveryTest}. To plant another fault, add a patch to {@code planted-faults} whose first line describes
+ * it.
+ *
+ * <p>Not simulated are races between threads, the wire protocol and fetch sessions, failing disks, disks that producers
+ * fill, changes of settings, group membership, several transactions of version 1 in one producer epoch, and the expiry
+ * of producers.
  */
 @NullMarked
 package io.splashdam.broker.simulation.cluster;
