@@ -43,7 +43,8 @@ public final class CommandShell {
         root.setOut(new PrintWriter(terminal.out(), true, StandardCharsets.UTF_8));
         root.setErr(new PrintWriter(terminal.err(), true, StandardCharsets.UTF_8));
         root.setParameterExceptionHandler((problem, args) -> refuse(problem, terminal));
-        root.setExecutionExceptionHandler((thrown, command, parsed) -> fail(thrown, command, terminal));
+        root.setExecutionExceptionHandler((thrown, command, parsed) ->
+                fail(thrown, command.getCommandSpec().qualifiedName(), terminal));
         root.setExecutionStrategy(CommandShell::runLast);
         return root;
     }
@@ -53,6 +54,16 @@ public final class CommandShell {
             return conversion.get();
         } catch (IllegalArgumentException e) {
             throw new CommandLine.TypeConversionException(e.getMessage());
+        }
+    }
+
+    /** Runs a command that has no arguments to parse, and returns its exit code. A failure is reported under {@code name}. */
+    public static int runWithoutArguments(String name, Runnable command, Terminal terminal) {
+        try {
+            command.run();
+            return ExitCode.OK.number();
+        } catch (Exception e) {
+            return fail(e, name, terminal);
         }
     }
 
@@ -82,8 +93,9 @@ public final class CommandShell {
 
     private static void addHelp(CommandLine command) {
         var standard = command.getCommandSpec();
-        standard.version(
-                "splashdam " + version() + " (Java " + Runtime.version().feature() + ")");
+        standard.versionProvider(() -> new String[] {
+            "splashdam " + version() + " (Java " + Runtime.version().feature() + ")"
+        });
         standard.mixinStandardHelpOptions(true);
         standard.usageMessage().abbreviateSynopsis(true);
         command.getSubcommands().values().forEach(CommandShell::addHelp);
@@ -105,8 +117,7 @@ public final class CommandShell {
         return "";
     }
 
-    private static int fail(Exception thrown, CommandLine command, Terminal terminal) {
-        String name = command.getCommandSpec().qualifiedName();
+    private static int fail(Exception thrown, String name, Terminal terminal) {
         if (thrown instanceof ParameterException problem) {
             return refuse(problem, terminal);
         }

@@ -8,6 +8,7 @@ import io.splashdam.pipeline.internal.graph.PipelineDefinition;
 import io.splashdam.pipeline.internal.graph.PipelineSettings;
 import io.splashdam.pipeline.internal.reset.Operation;
 import io.splashdam.shell.CommandFailure;
+import io.splashdam.shell.CommandShell;
 import io.splashdam.shell.ConnectOptions;
 import io.splashdam.shell.Terminal;
 import java.io.File;
@@ -31,7 +32,12 @@ abstract class PipelineCommand implements Runnable {
     final PipelineOrigin origin;
 
     private final List<String> examples;
-    private CommandSpec spec = CommandSpec.create();
+
+    /** Null unless the command has a parser. */
+    private @Nullable CommandSpec spec;
+
+    /** The name of a command without a parser. */
+    private String unparsedName = "";
 
     @Option(names = "--stacktrace", order = 1, description = "Print the whole stack trace if the pipeline fails.")
     private boolean printsStack;
@@ -64,6 +70,12 @@ abstract class PipelineCommand implements Runnable {
             }
             throw FailureReport.of(e, origin::isOwn);
         }
+    }
+
+    /** Runs the command without a parser, and returns its exit code. The options keep the initial values of their fields. */
+    final int runWithoutArguments(String name) {
+        unparsedName = name;
+        return CommandShell.runWithoutArguments(name, this, terminal);
     }
 
     /** Returns the keys that apply unless the pipeline or the command line has them. */
@@ -138,11 +150,12 @@ abstract class PipelineCommand implements Runnable {
     }
 
     final boolean hasOption(String name) {
-        return spec.commandLine().getParseResult().hasMatchedOption(name);
+        return spec != null && spec.commandLine().getParseResult().hasMatchedOption(name);
     }
 
     /** Returns a failure that refers to the help of this command. */
     final CommandFailure usage(String what) {
-        return CommandFailure.usage(what, "see `" + spec.qualifiedName() + " --help`");
+        String name = spec == null ? unparsedName : spec.qualifiedName();
+        return CommandFailure.usage(what, "see `" + name + " --help`");
     }
 }

@@ -1,13 +1,12 @@
 package io.splashdam.pipeline.internal.command;
 
-import io.splashdam.pipeline.internal.graph.PipelineDefinition;
 import io.splashdam.shell.CommandShell;
 import io.splashdam.shell.Terminal;
 import io.splashdam.streams.engine.remedy.Audience;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.Set;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
@@ -33,73 +32,100 @@ import picocli.CommandLine.Command;
             "`${COMMAND-NAME} COMMAND --help` shows options and examples."
         })
 public final class ProgramCommands {
+    private static final List<String> NAMES = List.of(
+            "run",
+            "serve",
+            "resume",
+            "dead-letters",
+            "plan",
+            "preview",
+            "recalculate",
+            "accept",
+            "print",
+            "savepoint",
+            "rollback",
+            "rescale",
+            "move",
+            "perf");
+
+    /** The options that need no command. */
+    private static final Set<String> OWN_OPTIONS = Set.of("-h", "--help", "-V", "--version");
+
     private final Program program;
     private final Terminal terminal;
-    private final RunCommand run;
-    private final RecalculateCommand recalculate;
+    private boolean hasProcessedAllInput;
 
     public ProgramCommands(Program program, PrintStream out, PrintStream err) {
         this.program = program;
         this.terminal = new Terminal(System.in, out, err);
-        this.run = new RunCommand(terminal, program);
-        this.recalculate = new RecalculateCommand(terminal, program);
     }
 
     /** Returns true if a word is the name of a command. */
     public static boolean isCommand(String word) {
-        var empty = new Program(
-                Program.class,
-                Map.of("application.id", ""),
-                (_, settings) -> PipelineDefinition.of(settings),
-                _ -> {},
-                run -> run);
-        return new ProgramCommands(empty, System.out, System.err)
-                .commands()
-                .getSubcommands()
-                .containsKey(word);
+        return NAMES.contains(word);
     }
 
-    private CommandLine commands() {
+    /** Contains only the command that the first word names, if there is one, because reading the options of all commands takes a while. */
+    private CommandLine commands(String firstWord) {
         CommandLine root = new CommandLine(this).setCommandName(program.name());
-        List.of(
-                        run,
-                        new ServeCommand(terminal, program),
-                        new ResumeCommand(terminal, program.keys().get("application.id")),
-                        new DeadLettersCommand(terminal, program),
-                        new PlanCommand(terminal, program),
-                        new PreviewCommand(terminal, program),
-                        recalculate,
-                        new AcceptCommand(terminal, program),
-                        new PrintCommand(terminal, program),
-                        new SavepointCommand(terminal, program),
-                        new RollbackCommand(terminal, program),
-                        new RescaleCommand(terminal, program),
-                        new MoveCommand(terminal, program))
-                .forEach(root::addSubcommand);
-        root.addSubcommand("perf", new BenchmarkCommand(terminal, program));
+        for (String name : isCommand(firstWord) ? List.of(firstWord) : NAMES) {
+            root.addSubcommand(name, command(name));
+        }
         return CommandShell.configure(root, terminal);
+    }
+
+    private Object command(String name) {
+        return switch (name) {
+            case "run" -> new RunCommand(terminal, program);
+            case "serve" -> new ServeCommand(terminal, program);
+            case "resume" -> new ResumeCommand(terminal, program.keys().get("application.id"));
+            case "dead-letters" -> new DeadLettersCommand(terminal, program);
+            case "plan" -> new PlanCommand(terminal, program);
+            case "preview" -> new PreviewCommand(terminal, program);
+            case "recalculate" -> new RecalculateCommand(terminal, program);
+            case "accept" -> new AcceptCommand(terminal, program);
+            case "print" -> new PrintCommand(terminal, program);
+            case "savepoint" -> new SavepointCommand(terminal, program);
+            case "rollback" -> new RollbackCommand(terminal, program);
+            case "rescale" -> new RescaleCommand(terminal, program);
+            case "move" -> new MoveCommand(terminal, program);
+            case "perf" -> new BenchmarkCommand(terminal, program);
+            default -> throw new IllegalArgumentException("Expected the name of a command, but found " + name);
+        };
     }
 
     /** Runs the command that the arguments name, and returns its exit code. */
     public int execute(String... args) {
-        CommandLine root = commands();
-
-        List<String> words = new ArrayList<>(List.of(args));
-        boolean namesCommand = args.length > 0
-                && (!args[0].startsWith("-")
-                        || root.getCommandSpec().optionsMap().containsKey(args[0]));
-        if (!namesCommand) {
-            words.add(0, "run");
-        }
-        int exitCode = Audience.PROGRAM.during(() -> root.execute(words.toArray(String[]::new)));
+        int exitCode = Audience.PROGRAM.during(() -> args.length == 0 ? runWithoutArguments() : parseAndRun(args));
         terminal.out().flush();
+        return exitCode;
+    }
+
+    /** This is the usual call of a program, and it need not wait for the parser (docs/internals/design/build.md). */
+    private int runWithoutArguments() {
+        RunCommand run = new RunCommand(terminal, program);
+        int exitCode = run.runWithoutArguments(program.name() + " run");
+        hasProcessedAllInput = run.hasEnded();
+        return exitCode;
+    }
+
+    private int parseAndRun(String[] args) {
+        List<String> words = new ArrayList<>(List.of(args));
+        if (args[0].startsWith("-") && !OWN_OPTIONS.contains(args[0])) {
+            words.addFirst("run");
+        }
+
+        CommandLine root = commands(words.getFirst());
+        int exitCode = root.execute(words.toArray(String[]::new));
+        hasProcessedAllInput = root.getSubcommands().values().stream()
+                .anyMatch(each -> each.getCommand() instanceof BatchCommand batch && batch.hasEnded());
         return exitCode;
     }
 
     /** Runs the command, and ends the process unless that has processed all input. */
     public void executeOrExit(String... args) {
         int exitCode = CommandShell.haltOnError(() -> execute(args));
-        if (!run.hasEnded() && !recalculate.hasEnded()) {
+        if (!hasProcessedAllInput) {
             System.exit(exitCode);
         }
     }
