@@ -2,6 +2,7 @@ package io.splashdam.pipeline.internal.metadata;
 
 import io.splashdam.pipeline.PipelineException;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.ObjectMapper;
@@ -40,6 +41,14 @@ public record RecordType<T>(String id, int partition, Function<T, String> encode
     /** Returns a copy that writes the same JSON with a function, for a type that has a record for each row of a table. */
     public RecordType<T> writtenBy(Function<T, String> toJson) {
         return new RecordType<>(id, partition, toJson, decoder);
+    }
+
+    /** Returns a copy that tries a quicker function before its decoder. The function returns null for a text that it does not read. */
+    public RecordType<T> readFirstBy(Function<String, @Nullable T> shortcut) {
+        return new RecordType<>(id, partition, encoder, text -> {
+            T value = shortcut.apply(text);
+            return value != null ? value : decoder.apply(text);
+        });
     }
 
     String key(String name) {

@@ -29,8 +29,10 @@ public final class SourceOffsets {
     private static final Logger log = EscapingLogger.of(SourceOffsets.class);
 
     /** Named {@code SOURCE/PARTITION}. The other types have the name of the source. */
-    private static final RecordType<Offset> OFFSET =
-            RecordType.of("offset", Offset.class).inProgressPartition().writtenBy(Offset::toJson);
+    private static final RecordType<Offset> OFFSET = RecordType.of("offset", Offset.class)
+            .inProgressPartition()
+            .writtenBy(Offset::toJson)
+            .readFirstBy(Offset::ofPlainJson);
 
     private static final RecordType<Target> TARGET =
             RecordType.of("target", Target.class).inProgressPartition();
@@ -57,10 +59,23 @@ public final class SourceOffsets {
 
     /** @param at the offset in one source partition, in the format of the source */
     private record Offset(String at) {
+        private static final String START = "{\"at\":\"";
+        private static final String END = "\"}";
+
         String toJson() {
-            var json = new StringBuilder("{\"at\":\"");
+            var json = new StringBuilder(START);
             JsonStringEncoder.getInstance().quoteAsString(at, json);
-            return json.append("\"}").toString();
+            return json.append(END).toString();
+        }
+
+        /** Returns null unless the JSON is a result of {@link #toJson} without escapes. */
+        static @Nullable Offset ofPlainJson(String json) {
+            int end = json.indexOf('"', START.length());
+            boolean isPlain = json.startsWith(START)
+                    && json.endsWith(END)
+                    && end == json.length() - END.length()
+                    && json.indexOf('\\') < 0;
+            return isPlain ? new Offset(json.substring(START.length(), end)) : null;
         }
     }
 

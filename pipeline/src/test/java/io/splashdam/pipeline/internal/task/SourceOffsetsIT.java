@@ -8,6 +8,7 @@ import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.pipeline.connector.RetriableFailure;
 import io.splashdam.pipeline.internal.metadata.PipelineRecords;
+import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.engine.kafka.KafkaCluster;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.OutputTransaction;
@@ -35,6 +36,18 @@ class SourceOffsetsIT {
             } finally {
                 log.close();
             }
+        }
+    }
+
+    @Test
+    void offsetsKeepTheirText() throws Exception {
+        Map<String, String> written = Map.of("a", "", "b", "7 ø", "c", "\"}", "d", "x\\y", "e", "two\nlines");
+        try (Splashdam broker = Splashdam.inMemory();
+                LogClient log = Embedded.on(broker).unwrap(LogClient.class)) {
+            var records = new PipelineRecords(log, "app");
+            SourceOffsets.accept(records, "own", written);
+
+            assertThat(new SourceOffsets(records, "own").read(() -> true, 0)).isEqualTo(written);
         }
     }
 
