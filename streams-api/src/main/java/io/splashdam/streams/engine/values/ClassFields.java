@@ -51,7 +51,8 @@ public final class ClassFields {
             fields.sort(Comparator.comparingInt(field -> names.indexOf(field.getName())));
         }
         boolean isComplete = owner == Object.class || owner == Record.class;
-        return isComplete && fields.stream().allMatch(Field::trySetAccessible)
+        // A reference to a caller-sensitive method would make the JVM generate several classes at each start.
+        return isComplete && fields.stream().allMatch(field -> field.trySetAccessible())
                 ? Optional.of(List.copyOf(fields))
                 : Optional.empty();
     }
