@@ -3,14 +3,12 @@ package io.splashdam.connect.internal.jdbc.sql;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.Driver;
 import java.sql.SQLException;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
-import java.util.stream.Stream;
 
 /**
  * Prepares connections to SQLite, so that connectors and other programs can share a file
@@ -18,8 +16,6 @@ import java.util.stream.Stream;
  */
 public final class SqliteFile {
     public static final String PREFIX = "jdbc:sqlite:";
-
-    private static final String LIBRARY_DIRECTORY = "org.sqlite.tmpdir";
 
     private static boolean isLoaded;
 
@@ -34,8 +30,8 @@ public final class SqliteFile {
     /** Synchronized, because SQLite refuses one of two connections that switch a file to WAL at the same time. */
     static synchronized Connection connect(Driver driver, String url, Properties properties, boolean isWriting)
             throws IOException, SQLException {
-        if (!isLoaded && System.getProperty(LIBRARY_DIRECTORY) == null) {
-            loadLibrary(driver);
+        if (!isLoaded) {
+            SqliteLibrary.load(driver);
             isLoaded = true;
         }
         if (isWriting) {
@@ -54,24 +50,6 @@ public final class SqliteFile {
         File directory = file(url).map(File::getParentFile).orElse(null);
         if (directory != null && !directory.isDirectory()) {
             Files.createDirectories(directory.toPath());
-        }
-    }
-
-    /**
-     * Loads the native library from a directory that is deleted at once. The driver itself would leave a copy in the
-     * temporary directory whenever the process is killed.
-     */
-    private static void loadLibrary(Driver driver) throws IOException, SQLException {
-        Path directory = Files.createTempDirectory("splashdam-sqlite");
-        System.setProperty(LIBRARY_DIRECTORY, directory.toString());
-        try {
-            driver.connect(PREFIX + ":memory:", new Properties()).close();
-        } finally {
-            System.clearProperty(LIBRARY_DIRECTORY);
-            // Failures are ignored: Windows cannot delete a library that is in use.
-            try (Stream<Path> files = Files.list(directory)) {
-                Stream.concat(files, Stream.of(directory)).map(Path::toFile).forEach(File::delete);
-            }
         }
     }
 }
