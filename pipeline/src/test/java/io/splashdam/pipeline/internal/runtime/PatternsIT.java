@@ -201,6 +201,7 @@ class PatternsIT {
             assertThat(pipeline.app("watch").droppedRecords()).singleElement().satisfies(late -> {
                 assertThat(late.cause()).isEqualTo(DroppedRecords.Cause.LATE_FOR_RESULT);
                 assertThat(late.count()).isEqualTo(CARDS);
+                assertThat(late.remedy()).contains("Timed.withGrace");
             });
         }
         assertThat(alerts()).hasSize(CARDS).allMatch(alert -> alert.contains("{failed=[failed 6]}"));

@@ -197,7 +197,7 @@ public final class TimerOperator implements Operator {
                             row,
                             () -> "when records or timers up to " + DropCounts.time(earlierCallMs)
                                     + " had been processed",
-                            "Use a longer late.records.wait.ms");
+                            "Use a longer grace period, with Timed.withGrace");
         }
     }
 
