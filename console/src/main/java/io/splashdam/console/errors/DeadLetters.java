@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 
 /** Keeps the indexes of all dead letter topics up to date, and handles their letters. Thread-safe. */
 final class DeadLetters {
-    /** A letter takes about 70 bytes. A topic may use half of what the others leave, but always gets a minimum. */
+    /** A letter takes about 100 bytes. A topic may use half of what the others leave, but always gets a minimum. */
     private static final int MAX_LETTERS = 100_000;
 
     private static final int MIN_LETTERS = 100;

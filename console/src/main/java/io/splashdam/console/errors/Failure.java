@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * Holds what the headers of a dead letter say. Anyone who can write to its topic can forge them.
  *
  * @param topic the topic of the record that has failed, or empty
+ * @param topicId the id that this topic had, if the letter has it
  * @param offset the offset of that record, or -1
  * @param step the {@code retry} or the application that takes the letter back, or empty
  * @param task the partition of the task that has run this retry
@@ -26,6 +28,7 @@ record Failure(
         String exception,
         String message,
         String topic,
+        @Nullable UUID topicId,
         int partition,
         long offset,
         String step,
@@ -85,11 +88,20 @@ record Failure(
                         .split(":", 2)[0],
                 texts.getOrDefault(prefix + (isStreams ? "message" : "exception.message"), ""),
                 texts.getOrDefault(prefix + "topic", ""),
+                id(texts.getOrDefault(prefix + "topic.id", "")),
                 (int) Math.min(Integer.MAX_VALUE, number(texts.getOrDefault(prefix + "partition", ""))),
                 number(texts.getOrDefault(prefix + "offset", "")),
                 hasStep ? step.group(1) : application.matches() ? application.group(1) : "",
                 hasStep ? Integer.parseInt(step.group(2)) : -1,
                 texts.getOrDefault(OBSTACLE, ""));
+    }
+
+    private static @Nullable UUID id(String text) {
+        try {
+            return text.isEmpty() ? null : UUID.fromString(text);
+        } catch (IllegalArgumentException e) {
+            return null;
+        }
     }
 
     private static long number(String text) {

@@ -156,6 +156,7 @@ final class LetterIndex {
                 position,
                 record.timestampMs(),
                 causes.computeIfAbsent(cause, first -> first),
+                failure == null ? null : failure.topicId(),
                 failure == null ? -1 : cause.step().isEmpty() ? failure.partition() : failure.task(),
                 failure == null ? -1 : failure.offset()));
     }

@@ -44,7 +44,7 @@ final class TopicReplay extends Replay {
         if (letter.originalPartition() >= target.partitions()) {
             return refuse("The original partition does not exist.");
         }
-        Original found = original(letter, dead);
+        Original found = isOfEarlierTopic(letter) ? null : original(letter, dead);
         if (found != null && found.outcome().isUncommitted()) {
             return refuse("The transaction of the original message was aborted or is still open.");
         }
@@ -69,6 +69,11 @@ final class TopicReplay extends Replay {
                 original == null ? Failure.withoutOwn(dead.headers()) : original.headers());
     }
 
+    /** A recalculation creates a topic again. An equal record at the same offset may then have been written to the target. */
+    private boolean isOfEarlierTopic(Letter letter) {
+        return letter.originalTopicId() != null && !target.id().equals(letter.originalTopicId());
+    }
+
     private boolean isReplaced(Letter letter, NewRecord dead) {
         if (dead.key() == null
                 || dead.headers().stream()
@@ -77,7 +82,7 @@ final class TopicReplay extends Replay {
             return false;
         }
         int partition = letter.originalPartition();
-        long from = Math.max(originals.start(partition), letter.originalOffset() + 1);
+        long from = Math.max(originals.start(partition), isOfEarlierTopic(letter) ? 0 : letter.originalOffset() + 1);
         var search = new KeySearch(dead.key());
         originals.read(partition, from, originals.stableEnd(partition), search);
         return search.isFound;

@@ -17,10 +17,12 @@ import io.splashdam.console.Browser;
 import io.splashdam.pipeline.PausedPart;
 import io.splashdam.pipeline.Pipeline;
 import io.splashdam.pipeline.PipelineBuilder;
+import io.splashdam.pipeline.RecalculateOptions;
 import io.splashdam.streams.KeyValue;
 import io.splashdam.streams.LogConnection;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.embedded.Embedded;
+import io.splashdam.streams.embedded.TopicWriter;
 import io.splashdam.streams.errors.InvalidStateStoreException;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.KStream;
@@ -47,6 +49,7 @@ import java.util.function.Supplier;
 import java.util.zip.CRC32C;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.serialization.Serdes;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -201,25 +204,12 @@ class PipelineLettersIT {
         Path savepoint = temp.resolve("savepoint");
         List<String> received = new CopyOnWriteArrayList<>();
         HttpServer server = refusingRefunds(received);
-        URI url = URI.create("http://127.0.0.1:" + server.getAddress().getPort());
-        Supplier<PipelineBuilder> withoutSink = () -> Pipeline.builder("shop")
-                .set("state.dir", temp.resolve("state"))
-                .source("orders", DataFiles.feed(orders).as(CsvLines.of("id")))
-                .application(
-                        "amounts",
-                        builder -> builder.withTypes(Order.class).stream("orders", Consumed.of(Order.class))
-                                .mapValues(order -> String.valueOf(order.cents()))
-                                .to("amounts"));
-        PipelineBuilder program = withoutSink
-                .get()
-                .sink("hook", "amounts", HttpSink.single(url))
-                .set("sink.hook.errors.tolerance", "all")
-                .set("sink.hook.errors.dead.letter.queue.topic.name", LETTERS);
+        PipelineBuilder program = withHook(amounts(orders), server);
         try (Splashdam log = Splashdam.inMemory()) {
             var api = new Api(log.console(0));
             run(program, log);
             Files.writeString(orders, "2,a,-30\n", StandardOpenOption.APPEND);
-            run(withoutSink.get(), log);
+            run(amounts(orders), log);
             whileStopped(program, log, pipeline -> pipeline.savepoint(savepoint));
             Files.writeString(orders, "3,a,-5\n", StandardOpenOption.APPEND);
             run(program, log);
@@ -252,6 +242,79 @@ class PipelineLettersIT {
         } finally {
             server.stop(0);
         }
+    }
+
+    @Test
+    void aLetterOfADeletedTopicIsNotTakenForOneOfItsSuccessor() throws Exception {
+        List<String> received = new CopyOnWriteArrayList<>();
+        HttpServer server = refusingRefunds(received);
+        PipelineBuilder program = withHook(Pipeline.builder("shop").set("state.dir", temp.resolve("state")), server);
+        try (Splashdam log = Splashdam.inMemory()) {
+            var api = new Api(log.console(0));
+            for (String amount : List.of("-30", "-5")) {
+                if (log.client().listTopics().contains("amounts")) {
+                    log.client().deleteTopic("amounts");
+                }
+                log.client().createTopic("amounts", 1, Map.of());
+                try (var writer = TopicWriter.of(log, "amounts", Serdes.String(), Serdes.String())) {
+                    writer.write("a", amount);
+                }
+                run(program, log);
+            }
+            isCorrected = true;
+
+            // Both letters name offset 0, but only the second one still has its original.
+            JsonNode done = api.post("errors/" + LETTERS + "/replay", ErrorsIT.select(api, 2))
+                    .json();
+            assertThat(done.get("count").asInt()).isEqualTo(1);
+            assertThat(done.get("unverified").asInt()).isEqualTo(1);
+            ErrorsIT.select(api, 1);
+        } finally {
+            server.stop(0);
+        }
+    }
+
+    @Test
+    void aRollbackDismissesTheLettersOfUndoneResultsBeforeAndAfterARecalculation() throws Exception {
+        Path orders = Files.writeString(temp.resolve("orders.csv"), "id,shop,cents\n1,a,100\n");
+        Path savepoint = temp.resolve("savepoint");
+        HttpServer server = refusingRefunds(new CopyOnWriteArrayList<>());
+        PipelineBuilder program = withHook(amounts(orders), server);
+        try (Splashdam log = Splashdam.inMemory()) {
+            var api = new Api(log.console(0));
+            run(program, log);
+            whileStopped(program, log, pipeline -> pipeline.savepoint(savepoint));
+            Files.writeString(orders, "2,a,-30\n", StandardOpenOption.APPEND);
+            run(program, log);
+            whileStopped(program, log, pipeline -> pipeline.recalculate(new RecalculateOptions().all()));
+            Files.writeString(orders, "3,a,-5\n", StandardOpenOption.APPEND);
+            run(program, log);
+            ErrorsIT.select(api, 2);
+
+            assertThat(whileStopped(program, log, pipeline -> pipeline.rollback(savepoint)))
+                    .contains("2 dead letters of sinks have undone results");
+            ErrorsIT.select(api, 0);
+        } finally {
+            server.stop(0);
+        }
+    }
+
+    private PipelineBuilder amounts(Path orders) {
+        return Pipeline.builder("shop")
+                .set("state.dir", temp.resolve("state"))
+                .source("orders", DataFiles.feed(orders).as(CsvLines.of("id")))
+                .application(
+                        "amounts",
+                        builder -> builder.withTypes(Order.class).stream("orders", Consumed.of(Order.class))
+                                .mapValues(order -> String.valueOf(order.cents()))
+                                .to("amounts"));
+    }
+
+    private static PipelineBuilder withHook(PipelineBuilder program, HttpServer server) {
+        URI url = URI.create("http://127.0.0.1:" + server.getAddress().getPort());
+        return program.sink("hook", "amounts", HttpSink.single(url))
+                .set("sink.hook.errors.tolerance", "all")
+                .set("sink.hook.errors.dead.letter.queue.topic.name", LETTERS);
     }
 
     private HttpServer refusingRefunds(List<String> received) throws IOException {

@@ -33,7 +33,7 @@ final class LaterLetters {
     private final Set<Place> obsolete = new HashSet<>();
 
     /** Identifies a result that a sink has rejected. An earlier rollback may have copied its letter. */
-    private record Rejected(String sink, String topic, int partition, long offset) {
+    private record Rejected(String sink, String topic, String topicId, int partition, long offset) {
         static @Nullable Rejected of(Row letter) {
             // A record that has failed before has several sets of headers, of which the last one applies.
             Map<String, String> texts = new HashMap<>();
@@ -48,6 +48,7 @@ final class LaterLetters {
                     ? new Rejected(
                             texts.getOrDefault("connector.name", ""),
                             texts.getOrDefault("topic", ""),
+                            texts.getOrDefault("topic.id", ""),
                             Integer.parseInt(partition),
                             Long.parseLong(offset))
                     : null;
@@ -58,7 +59,8 @@ final class LaterLetters {
      * Finds the letters, and changes nothing.
      *
      * @param savedEnds the end offsets of the topic at the savepoint, if it existed then
-     * @param undone the offsets from which the records of each output are withdrawn. A missing one is 0
+     * @param undone the offsets from which the records of each output are withdrawn, by the id of its topic. A missing one is 0.
+     *     The name of a topic stands for the letters without an id
      */
     LaterLetters(Copier copier, String pipelineId, String topic, List<Long> savedEnds, Map<String, List<Long>> undone) {
         this.copier = copier;
@@ -69,7 +71,9 @@ final class LaterLetters {
         // The savepoint decides about its own letters, and an open letter needs no copy.
         Set<Rejected> covered = new HashSet<>();
         copier.read(topic, _ -> 0, cluster.ends(topic), (partition, offset, row) -> {
-            if (!(Rejected.of(row) instanceof Rejected result && undone.get(result.topic) instanceof List<Long> from)) {
+            if (!(Rejected.of(row) instanceof Rejected result
+                    && undone.get(result.topicId.isEmpty() ? result.topic : result.topicId)
+                            instanceof List<Long> from)) {
                 return;
             }
             if (isBehind(from, result.partition, result.offset)) {

@@ -211,9 +211,14 @@ final class Rollback {
 
     private void planLaterLetters() {
         Map<String, List<Long>> undone = new HashMap<>();
-        changed.forEach((topic, output) -> undone.put(topic, output.ends()));
-        // A letter does not say whether its offset is one of the earlier topic or of the present one.
-        undone.keySet().removeIf(topic -> !isSameTopic(topic));
+        changed.forEach((topic, output) -> {
+            undone.put(manifest.topicIds().getOrDefault(topic, ""), output.ends());
+            if (isSameTopic(topic)) {
+                undone.put(topic, output.ends());
+            } else {
+                undone.put(cluster.logClient().topicId(topic), List.of());
+            }
+        });
         if (undone.isEmpty()) {
             return;
         }

@@ -85,7 +85,7 @@ final class SinkRejections {
             if (reason != null && !withdrawal.get().includes(record, topicId)) {
                 Header line = LineHeader.find(pending.allHeaders(record));
                 try {
-                    deadLetters.reject(commit, record, line, reason, isIdempotent);
+                    deadLetters.reject(commit, record, topicId, line, reason, isIdempotent);
                 } catch (BadRecordException e) {
                     pausedAt.put(Place.of(record), reason);
                     throw e;
