@@ -90,9 +90,9 @@ public final class ChangelogRestore {
         boolean isReplayed = switch (plan) {
             case RestorePlan.Full full -> {
                 stores.discard(store);
-                yield restore.replay(changelog, full.from(), full.to());
+                yield restore.replay(changelog, full.from(), full.to(), nowMs);
             }
-            case RestorePlan.Tail tail -> restore.replay(changelog, tail.from(), tail.to());
+            case RestorePlan.Tail tail -> restore.replay(changelog, tail.from(), tail.to(), nowMs - ageMs);
             case RestorePlan.Complete _ -> true;
         };
         return isReplayed ? new Outcome(plan, restore.records) : run(stores, store, changelog, nowMs, progress);
@@ -101,13 +101,15 @@ public final class ChangelogRestore {
     /**
      * Restores the records between two offsets. Returns false if records were deleted before they could be read. The
      * store's position is then before the log start offset, so a new plan is necessary.
+     *
+     * @param inSyncMs applies until the end is reached, because the remaining tombstones may be that old
      */
-    private boolean replay(ChangelogReader changelog, long from, long to) {
+    private boolean replay(ChangelogReader changelog, long from, long to, long inSyncMs) {
         long next = from;
         while (next < to) {
             long read = changelog.read(next, receiver);
             if (read == ChangelogReader.DELETED) {
-                writeUpTo(next);
+                writeUpTo(next, inSyncMs);
                 return false;
             }
             if (read <= next) {
@@ -118,21 +120,21 @@ public final class ChangelogRestore {
             if (external != null
                     || (versions == null ? entries.isFull() : store.isFull())
                     || progress.isAwaitingWrite()) {
-                writeUpTo(next);
+                writeUpTo(next, inSyncMs);
             }
         }
-        writeUpTo(next);
+        writeUpTo(next, nowMs);
         return true;
     }
 
-    private void writeUpTo(long position) {
+    private void writeUpTo(long position, long inSyncMs) {
         keys.checkKind();
         StateWrite write = stores.restoreWrite();
         entries.moveTo(write);
         if (versions != null) {
             stores.addRestored(store.name(), write);
         }
-        write.position(index, position, nowMs);
+        write.position(index, position, inSyncMs);
         // Other threads may be reading; see StateStores.readRestored.
         synchronized (stores) {
             write.apply();

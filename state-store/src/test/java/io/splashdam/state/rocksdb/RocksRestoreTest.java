@@ -2,6 +2,7 @@ package io.splashdam.state.rocksdb;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.splashdam.state.StoreSpec;
 import io.splashdam.state.ValueLayout;
@@ -16,6 +17,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.CancellationException;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -197,6 +200,40 @@ class RocksRestoreTest {
                             "the store was last in sync 86400 s ago, but the changelog retains deletions only for"
                                     + " 86400 s (delete.retention.ms)"));
             assertThat(content(stores)).isEqualTo(Map.of("b", "1", "kept", "1"));
+        }
+    }
+
+    @Test
+    void anInterruptedRestoreDoesNotMakeTheStoreYounger() {
+        try (StateStores stores = open()) {
+            put(stores, "gone", "1");
+            stores.commit(Map.of("s", log.end()), 1000);
+        }
+        IntStream.range(0, 20).forEach(i -> log.add("a", "" + i));
+        long tombstone = log.end();
+        log.add("gone", null);
+        log.add("b", "1");
+        RestoreProgress interrupting = new RestoreProgress() {
+            @Override
+            public boolean isAwaitingWrite() {
+                return true;
+            }
+
+            @Override
+            public void onRestored(long nextOffset, long recordsSoFar) {
+                assertThat(nextOffset).isLessThan(tombstone);
+                throw new CancellationException();
+            }
+        };
+        try (StateStores stores = open()) {
+            assertThatThrownBy(() -> ChangelogRestore.run(stores, "s", log, DAY_MS, interrupting))
+                    .isInstanceOf(CancellationException.class);
+        }
+        log.compact(0, (int) tombstone);
+
+        try (StateStores stores = open()) {
+            restore(stores, 1000 + DAY_MS);
+            assertThat(content(stores)).containsOnlyKeys("a", "b");
         }
     }
 
