@@ -102,6 +102,24 @@ class CappedRetentionIT {
     }
 
     @Test
+    void aStandbyRefusesAQueryOfADeletedWindowToo(@TempDir Path other) throws Exception {
+        createCappedChangelog();
+        count(Mode.MEMBER, "a", 0);
+        deleteAll(CHANGELOG);
+        Object[] settings = {"num.standby.replicas", 1, "heartbeat.interval.ms", 50};
+        KafkaStreams first = startCounting(Mode.MEMBER, settings);
+        Rig.catchUp(first);
+        KafkaStreams second = startCounting(Mode.MEMBER, with(settings, "state.dir", other.toString()));
+
+        var days = StoreQueryParameters.fromNameAndType("days", QueryableStoreTypes.<String, Long>windowStore())
+                .enableStaleStores();
+        for (KafkaStreams app : List.of(first, second)) {
+            Rig.eventually(() -> assertThatThrownBy(() -> app.store(days).fetch("a", FIRST_MS))
+                    .hasMessageContaining(CHANGELOG + "-0"));
+        }
+    }
+
+    @Test
     void aJoinStopsIfAPartnerMayHaveBeenDeletedThatWasAheadOfItsHeldTime() throws Exception {
         String changelog = "app-near-this-join-store-changelog";
         rig.client.createTopic(changelog, 1, Map.of("retention.ms", String.valueOf(30 * DAY_MS)));

@@ -310,7 +310,9 @@ public final class StateStores implements AutoCloseable {
         int index = indexOf(store);
         // A store remembers its segments, which a later restoration would make wrong. Each query therefore gets its
         // own.
-        return query.apply(new RawStore(stores.get(index).spec(), index, backend, CacheSize.fixed(0)));
+        RawStore view = new RawStore(stores.get(index).spec(), index, backend, CacheSize.fixed(0));
+        stores.get(index).time().passLossTo(view.time());
+        return query.apply(view);
     }
 
     /** Begins a write that restores entries directly in the backend. There may be no uncommitted changes. */

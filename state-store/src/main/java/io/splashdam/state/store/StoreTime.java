@@ -99,6 +99,11 @@ public final class StoreTime {
         refusal = message;
     }
 
+    /** Lets another view of the same entries refuse the same queries. */
+    void passLossTo(StoreTime view) {
+        view.setLostUpTo(lostUpToMs, refusal);
+    }
+
     /** Returns the time from which the store has {@linkplain #setLostUpTo lost} no entry. */
     public long completeFromMs() {
         return Math.max(0, lostUpToMs + 1);

@@ -79,7 +79,7 @@ record Copier(Cluster cluster, Archive archive, Consumer<String> progress) {
 
     void installProgress(String id, Manifest.Application saved, Map<TopicPartition, Commit> offsets) {
         StoredApplication application = cluster.application(id);
-        application.setDefinitions(saved.definitions());
+        application.setDefinitions(saved.definitions(), saved.topics().keySet());
         application.setCommits(offsets);
     }
 }

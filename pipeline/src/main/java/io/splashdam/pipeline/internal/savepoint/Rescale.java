@@ -149,6 +149,7 @@ final class Rescale {
                     number -> committed.getOrDefault(new TopicPartition(name, number), 0L),
                     ends,
                     move.router().apply(file)));
+            cluster.application(id).noteLostWindows(name, move.partitions(), saved.definitions());
             saved.topics()
                     .put(
                             name,

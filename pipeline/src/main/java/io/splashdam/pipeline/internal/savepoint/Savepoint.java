@@ -144,6 +144,7 @@ final class Savepoint {
                         ? saveUnread(topic, cluster.ends(topic))
                         : saveAll("save state", topic, cluster.ends(topic), (partition, offset) -> false);
                 saved.topics().put(topic, new Manifest.Internal(cluster.describe(topic), records));
+                cluster.application(id).noteLostWindows(topic, 0, saved.definitions());
             }
         }
         report.noteUnsavedStores(id, saved.definitions(), "a rollback");

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.splashdam.broker.Broker;
+import io.splashdam.broker.local.LocalClient;
 import io.splashdam.broker.process.Soak;
 import io.splashdam.pipeline.Pipeline;
 import io.splashdam.pipeline.PipelineBuilder;
@@ -220,6 +222,43 @@ class RescaleIT extends SavedStateFixture {
         write("c", 16);
         run(definition, "d", 25);
         assertThat(values("out")).hasSize(2 * KEYS).containsOnly("a", "bc");
+    }
+
+    /** A loss is noticed if a restore has preceded the copy. */
+    @ParameterizedTest
+    @CsvSource({"false, false", "false, true", "true, false", "true, true"})
+    void windowsThatRetentionHasDeletedStayLostInACopy(boolean isRollback, boolean isNoticed) throws Exception {
+        String changelog = "p-a-days-changelog";
+        broker.client().createTopic(changelog, 1, Map.of("retention.ms", "8000000000000"));
+        PipelineBuilder definition = pipeline(builder -> in(builder)
+                .groupByKey()
+                .windowedBy(TimeWindows.ofSizeAndGrace(Duration.ofDays(1), Duration.ofDays(1)))
+                .reduce(String::concat, Materialized.as("days"))
+                .toStream((key, all) -> key.key())
+                .to("out"));
+        run(definition, "a", 1);
+        LocalClient client = Broker.of(broker).client();
+        client.deleteRecordsBefore(changelog, 0, client.endOffset(changelog, 0)).join();
+        if (isNoticed) {
+            run(definition, "b", Duration.ofDays(1).toMillis() + 10);
+        }
+        if (isRollback) {
+            call(definition, pipeline -> pipeline.savepoint(temp.resolve("saved")));
+            call(definition, pipeline -> pipeline.rollback(temp.resolve("saved")));
+        } else {
+            rescale(definition, 2);
+        }
+        if (isNoticed) {
+            run(definition, "c", Duration.ofDays(1).toMillis() + 10);
+            expect("out", "bc");
+        }
+        write("late", 2);
+
+        try (Pipeline pipeline = definition.build(Embedded.on(broker))) {
+            assertThatThrownBy(pipeline::run).hasMessageContainingAll(changelog, "store days", "state.changes=warn");
+        }
+        run(definition.set("state.changes", "warn"), "d", 3);
+        expect("out", "lated");
     }
 
     @Test

@@ -30,6 +30,8 @@ import org.slf4j.LoggerFactory;
  *   key: &#64;offset APPLICATION lost/TOPIC-PARTITION        value: the same, a space, and the latest time before that offset
  * </pre>
  *
+ * <p>In a {@linkplain LostWindows copy} of a changelog, the offset -1 says that needed records were missing in the original.
+ *
  * <p>Owned by one thread.
  */
 public final class CappedChangelogs {
@@ -38,8 +40,8 @@ public final class CappedChangelogs {
     /** The stream time between two cuts of a partition, each of which blocks the thread for a few requests. */
     private static final long CUT_INTERVAL_MS = 3_600_000;
 
-    private static final String NEEDED = "needed/";
-    private static final String LOST = "lost/";
+    static final String NEEDED = "needed/";
+    static final String LOST = "lost/";
 
     private final EngineConfig config;
     private final LogClient logClient;
@@ -121,7 +123,7 @@ public final class CappedChangelogs {
         }
     }
 
-    /** Called before a restored store gets records. Lets it refuse the records and queries that need a deleted window, unless the user accepts the loss. */
+    /** Called before a restored store is used. Lets it refuse the records and queries that need a deleted window, unless the user accepts the loss. */
     public void guard(RawStore store, int partition, long nowMs) {
         if (!has(store.spec())) {
             return;
@@ -130,6 +132,8 @@ public final class CappedChangelogs {
         Map<String, String> entries = entries();
         List<Long> lost = numbers(entries, LOST, changelog);
         if (lost.isEmpty()) {
+            // A standby may have been guarded before the loss was accepted.
+            store.time().setLostUpTo(Long.MIN_VALUE, "");
             return;
         }
         long needed = numbers(entries, NEEDED, changelog).stream().findFirst().orElse(0L);
@@ -158,7 +162,8 @@ public final class CappedChangelogs {
     }
 
     private static String loss(TopicPartition partition, long from, long end, String use) {
-        return "The offsets " + from + " to " + (end - 1) + " of " + partition + ", " + use
+        String records = from >= 0 && from < end ? "The offsets " + from + " to " + (end - 1) : "Earlier records";
+        return records + " of " + partition + ", " + use
                 + ", have been deleted, probably by the retention of that topic";
     }
 
@@ -198,8 +203,12 @@ public final class CappedChangelogs {
 
     /** Returns the numbers of an entry, or none if it is missing or belongs to an earlier topic. */
     private List<Long> numbers(Map<String, String> entries, String kind, TopicPartition changelog) {
-        String[] entry = entries.getOrDefault(key(kind + changelog), "").split(" ");
-        return entry.length >= 2 && entry[0].equals(logClient.topicId(changelog.topic()))
+        return numbers(entries.getOrDefault(key(kind + changelog), ""), logClient.topicId(changelog.topic()));
+    }
+
+    static List<Long> numbers(String text, String topicId) {
+        String[] entry = text.split(" ");
+        return entry.length >= 2 && entry[0].equals(topicId)
                 ? Stream.of(entry).skip(1).map(Long::valueOf).toList()
                 : List.of();
     }
@@ -243,6 +252,10 @@ public final class CappedChangelogs {
     }
 
     private String key(String name) {
-        return KnownPartitions.PREFIX + config.applicationId() + " " + name;
+        return key(config.applicationId(), name);
+    }
+
+    static String key(String applicationId, String name) {
+        return KnownPartitions.PREFIX + applicationId + " " + name;
     }
 }

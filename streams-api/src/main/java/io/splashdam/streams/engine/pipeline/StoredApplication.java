@@ -14,6 +14,7 @@ import io.splashdam.streams.engine.log.InputHistory;
 import io.splashdam.streams.engine.log.LetterTopicNames;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.LogClient.Commit;
+import io.splashdam.streams.engine.log.LostWindows;
 import io.splashdam.streams.engine.log.OutputTransaction;
 import io.splashdam.streams.engine.log.ResetMarker;
 import io.splashdam.streams.engine.log.ResetState;
@@ -144,6 +145,22 @@ public record StoredApplication(LogClient logClient, String id) {
         if (!entries.isEmpty()) {
             CompactedTopic.write(logClient, id, id + DEFINITIONS, entries, System.currentTimeMillis());
         }
+    }
+
+    /**
+     * Notes in some {@link #definitions} which windows the copy of an internal topic lacks. Called when the topic has been read.
+     *
+     * @param newPartitions the number of partitions to which its keys are moved, or 0 if they stay in theirs
+     */
+    public void noteLostWindows(String topic, int newPartitions, Map<String, String> definitions) {
+        new LostWindows(logClient, id, definitions).onCopied(topic, newPartitions);
+    }
+
+    /** Replaces all {@link #definitions} with those that belong to the copies of some topics, which have been installed. */
+    public void setDefinitions(Map<String, String> definitions, Set<String> copies) {
+        Map<String, String> present = new TreeMap<>(definitions);
+        copies.forEach(new LostWindows(logClient, id, present)::onInstalled);
+        setDefinitions(present);
     }
 
     /** Returns true if an internal topic is the changelog of a window store, according to some {@link #definitions}. */

@@ -415,6 +415,9 @@ public final class StateUpdater implements AutoCloseable {
 
     private void updateStandbys(TaskId task, String store, OpenStores of, StateStores stores) {
         ChangelogReader reader = of.readers().get(store);
+        if (reader == null) {
+            taskStores.guard(stores, store, task.partition(), clock.millis());
+        }
         if (reader == null || !reader.refresh()) {
             if (reader != null) {
                 reader.close();
@@ -437,7 +440,7 @@ public final class StateUpdater implements AutoCloseable {
                 store,
                 opener.onStandbyUpdate(task, store),
                 () -> !isToFollowNow(task),
-                taskStores.check(stores.store(store).spec(), task.partition(), clock.millis()));
+                taskStores.check(stores, store, task.partition(), clock.millis()));
         try {
             opener.onStandbyUpdated(task, store, ChangelogRestore.run(stores, store, reader, clock.millis(), progress));
         } catch (SuspendableRestore.Suspended e) {

@@ -212,9 +212,14 @@ public final class TaskStores {
             StoreSpec spec = opened.store(store).spec();
             try (ChangelogReader changelog = reader(spec, partition, committed)) {
                 RestoreProgress progress = new SuspendableRestore(
-                        store, opener.onRestoreStart(task, store), shouldSuspend, check(spec, partition, nowMs));
+                        store,
+                        opener.onRestoreStart(task, store),
+                        shouldSuspend,
+                        check(opened, store, partition, nowMs));
                 ChangelogRestore.Outcome outcome = ChangelogRestore.run(opened, store, changelog, nowMs, progress);
-                cappedChangelogs.guard(opened.store(store), partition, nowMs);
+                if (!(outcome.plan() instanceof RestorePlan.Full)) {
+                    guard(opened, store, partition, nowMs);
+                }
                 opener.onRestored(task, store, outcome);
                 replayed += outcome.records();
             }
@@ -222,12 +227,21 @@ public final class TaskStores {
         return replayed;
     }
 
-    /** Returns an action that fails if a plan would restore a store without windows that it needs. */
-    Consumer<RestorePlan> check(StoreSpec store, int partition, long nowMs) {
+    /** Lets a store refuse the use of windows that its changelog has lost. Queries may be reading the store. */
+    void guard(StateStores stores, String store, int partition, long nowMs) {
+        synchronized (stores) {
+            cappedChangelogs.guard(stores.store(store), partition, nowMs);
+        }
+    }
+
+    /** Returns an action that fails if a plan would restore a store without windows that it needs, and else guards them. */
+    Consumer<RestorePlan> check(StateStores stores, String name, int partition, long nowMs) {
+        StoreSpec store = stores.store(name).spec();
         return plan -> {
             if (plan instanceof RestorePlan.Full full) {
                 cappedChangelogs.expectComplete(
                         store, partition, full, () -> latestWindows.timeMs(store, partition), nowMs);
+                guard(stores, name, partition, nowMs);
             }
         };
     }
