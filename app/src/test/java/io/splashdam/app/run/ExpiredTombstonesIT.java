@@ -2,6 +2,7 @@ package io.splashdam.app.run;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.Splashdam;
@@ -80,7 +81,7 @@ class ExpiredTombstonesIT {
 
     @Test
     @Tag("soak")
-    void onApacheKafkaJoinsNoLongerFindTheRowAndOtherStoresGetAWarning() throws Exception {
+    void onApacheKafkaJoinsNoLongerFindTheRowAndOtherStoresStopTheStart() throws Exception {
         try (var kafka = startKafka()) {
             bootstrap = kafka.bootstrap();
             deleteDuringAStop(1, true, () -> {
@@ -89,7 +90,7 @@ class ExpiredTombstonesIT {
             });
 
             assertOrders(1);
-            assertThat(runWithMappedKeys()).contains("may keep deleted rows");
+            assertThatThrownBy(this::runWithMappedKeys).hasMessageContaining("may keep deleted rows");
         }
     }
 

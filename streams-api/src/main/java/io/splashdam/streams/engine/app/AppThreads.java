@@ -160,13 +160,15 @@ public final class AppThreads {
         topicWatch = watch;
         changes.onTopicsCreated(context.clock().millis());
         Map<Integer, Integer> taskCounts = watch.plan().tasks().partitions();
-        openStores.setFills(new MissedTombstones(
-                        config.applicationId(),
-                        topology,
-                        logClient,
-                        id -> taskCounts.getOrDefault(id, 0),
-                        context.clock().millis())
-                .addComparisons(changes.fills()));
+        var tombstones = new MissedTombstones(
+                config.applicationId(),
+                topology,
+                logClient,
+                id -> taskCounts.getOrDefault(id, 0),
+                onMissedTombstones(),
+                context.clock().millis());
+        openStores.setFills(tombstones.addComparisons(changes.fills()));
+        watch.setRareTask(tombstones::recordReadTimes);
         if (isInGroup) {
             Members sharing = new Members(watch, context, opened, openStores, server, gate.version());
             members = sharing;
@@ -184,6 +186,15 @@ public final class AppThreads {
         if (!isInGroup && election == null) {
             endPresence = logClient.showPresence(config.applicationId());
         }
+    }
+
+    private MissedTombstones.OnLoss onMissedTombstones() {
+        if (context.pipeline().get() != null) {
+            return MissedTombstones.OnLoss.LEAVE_TO_PIPELINE;
+        }
+        return config.text("state.changes").equals("warn")
+                ? MissedTombstones.OnLoss.WARN
+                : MissedTombstones.OnLoss.FAIL;
     }
 
     /** Implements {@link Lifecycle#check}. Must be called after {@link #open}, instead of {@link #prepare}. */

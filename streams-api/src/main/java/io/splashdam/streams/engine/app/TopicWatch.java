@@ -31,6 +31,7 @@ import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -48,6 +49,8 @@ final class TopicWatch implements AutoCloseable {
 
     /** The time between two checks while a topic is missing, and the shortest time between two requested checks. */
     private static final long SHORT_INTERVAL_MS = 500;
+
+    private static final long RARE_INTERVAL_MS = 600_000;
 
     private final Planning planning;
     private final AppSettings config;
@@ -77,6 +80,8 @@ final class TopicWatch implements AutoCloseable {
 
     private Neighbors plannedNeighbors = Neighbors.NONE;
     private volatile boolean isRequested;
+    private LongConsumer rareTask = _ -> {};
+    private long rareTaskMs;
     private final CountDownLatch closed = new CountDownLatch(1);
 
     /**
@@ -136,6 +141,12 @@ final class TopicWatch implements AutoCloseable {
         }
         this.thread = new Thread(this::run, config.applicationId() + "-topic-watch");
         thread.setDaemon(true);
+    }
+
+    /** Lets a check also run a task every ten minutes. The task gets the time, and is repeated after a failure. */
+    synchronized void setRareTask(LongConsumer task) {
+        rareTask = task;
+        rareTaskMs = clock.millis();
     }
 
     void start() {
@@ -222,6 +233,10 @@ final class TopicWatch implements AutoCloseable {
         }
         try {
             replan();
+            if (clock.millis() - rareTaskMs >= RARE_INTERVAL_MS) {
+                rareTask.accept(clock.millis());
+                rareTaskMs = clock.millis();
+            }
         } catch (StartFailure e) {
             failure = e;
         } catch (RuntimeException e) {

@@ -4,7 +4,9 @@ import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.engine.log.Fills;
 import io.splashdam.streams.engine.log.LogAccessFailure;
 import io.splashdam.streams.engine.log.LogClient;
+import io.splashdam.streams.engine.log.ReadTimes;
 import io.splashdam.streams.engine.log.TombstoneGaps;
+import io.splashdam.streams.engine.plan.StartFailure;
 import io.splashdam.streams.engine.remedy.Remedy;
 import io.splashdam.streams.engine.topology.FillStep;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
@@ -20,9 +22,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds the tables whose unread tombstones brokers of Apache Kafka may have removed, so that their tasks compare them
- * with their topics (docs/internals/design/retention.md). A removed record leaves a gap in the offsets. So do updates
- * and transactions, which only the comparison can tell apart.
+ * Finds the inputs whose unread tombstones brokers of Apache Kafka may have removed (docs/internals/design/retention.md). The tasks
+ * compare a table with its topic, and otherwise the start fails. A removed record leaves a gap in the offsets. So do updates
+ * and transactions, which only the comparison can tell apart. It keeps no state.
  *
  * <pre>
  *   &#64;fill/STORE/COMPARE/PARTITION   next=due    written by the start, before any task passes the gap
@@ -32,10 +34,27 @@ import org.slf4j.LoggerFactory;
  * @param taskCount returns the number of tasks of a sub-topology
  */
 public record MissedTombstones(
-        String applicationId, ProcessorTopology topology, LogClient logClient, IntUnaryOperator taskCount, long nowMs) {
+        String applicationId,
+        ProcessorTopology topology,
+        LogClient logClient,
+        IntUnaryOperator taskCount,
+        OnLoss onLoss,
+        long nowMs) {
     private static final Logger log = LoggerFactory.getLogger(MissedTombstones.class);
 
-    /** Returns the steps of a start, followed by the comparisons that are due. Warns of the stores that cannot be compared. */
+    /** Says what follows from a gap in an input that cannot be compared. */
+    public enum OnLoss {
+        FAIL,
+        WARN,
+        /** The pipeline looks for such gaps, and records the loss. */
+        LEAVE_TO_PIPELINE
+    }
+
+    /**
+     * Returns the steps of a start, followed by the comparisons that are due.
+     *
+     * @throws StartFailure if deleted rows may stay
+     */
     public Fills addComparisons(Fills fills) {
         try {
             List<String> compacted = compactedInputs();
@@ -49,10 +68,27 @@ public record MissedTombstones(
         }
     }
 
+    /** Called regularly while the application runs, so that the next start knows how long it has been stopped. */
+    public void recordReadTimes(long laterMs) {
+        List<String> compacted = compactedInputs();
+        if (!compacted.isEmpty()) {
+            var _ = readTimes(compacted, logClient.latestCommittedOffsets(applicationId), laterMs);
+        }
+    }
+
+    /** The jar that replaces Kafka Streams only warns, so it needs no record. */
+    private Map<String, Long> readTimes(List<String> topics, Map<TopicPartition, Long> offsets, long timeMs) {
+        return Profile.isKafkaStreams()
+                ? Map.of()
+                : new ReadTimes(logClient, applicationId).advance(topics, offsets, timeMs);
+    }
+
     /** Returns the inputs that can lose unread tombstones. Our brokers keep these. */
     private List<String> compactedInputs() {
         List<String> compacted = new ArrayList<>();
-        for (String topic : topology.storeNames().isEmpty() ? Set.<String>of() : topology.sourceTopics()) {
+        boolean isExempt =
+                topology.storeNames().isEmpty() && (Profile.isKafkaStreams() || onLoss == OnLoss.LEAVE_TO_PIPELINE);
+        for (String topic : isExempt ? Set.<String>of() : topology.sourceTopics()) {
             Map<String, String> settings = topology.isRepartition(topic) ? Map.of() : logClient.topicSettings(topic);
             if (LogClient.isOfSplashdam(settings)) {
                 return List.of();
@@ -66,15 +102,19 @@ public record MissedTombstones(
 
     private Fills addComparisons(Fills fills, List<String> compacted) {
         Map<TopicPartition, Long> offsets = logClient.latestCommittedOffsets(applicationId);
+        Map<String, Long> readMs = readTimes(compacted, offsets, nowMs);
         var gaps = new TombstoneGaps(logClient, nowMs);
         List<Fills.Fill> comparisons = new ArrayList<>();
         Map<String, StoreDefinition> added = new LinkedHashMap<>();
         for (String topic : compacted) {
             List<Fills.Fill> ofTopic = comparisonsOf(topic);
             comparisons.addAll(ofTopic);
-            if (ofTopic.isEmpty()) {
-                gaps.find(topic, offsets, 0).ifPresent(this::warn);
-            } else if (gaps.find(topic, offsets, TombstoneGaps.CLOCK_SKEW_MS).isPresent()) {
+            if (nowMs - readMs.getOrDefault(topic, 0L) < logClient.tombstoneRetentionMs(topic, nowMs)) {
+                continue;
+            }
+            if (ofTopic.isEmpty() && onLoss != OnLoss.LEAVE_TO_PIPELINE) {
+                gaps.find(topic, offsets, true).ifPresent(this::reportLoss);
+            } else if (!ofTopic.isEmpty() && gaps.find(topic, offsets, false).isPresent()) {
                 ofTopic.stream()
                         .flatMap(Fills.Fill::keys)
                         .forEach(key -> added.put(key, StoreDefinition.UNKNOWN.with(Fills.NEXT, Fills.DUE)));
@@ -127,13 +167,13 @@ public record MissedTombstones(
                 && logClient.partitionsOf(topic).stream().allMatch(each -> logClient.beginningOffset(each) == 0);
     }
 
-    private void warn(TopicPartition partition) {
-        log.warn(
-                "Application {} may keep deleted rows: the unread records of the compacted partition {} have gaps,"
-                        + " and are older than its delete.retention.ms. Let this setting cover the longest stop."
-                        + " To rebuild the tables, use {}",
-                applicationId,
-                partition,
-                Remedy.START_AGAIN);
+    private void reportLoss(TopicPartition partition) {
+        String loss = "Application " + applicationId + " may keep deleted rows: the unread records of the compacted"
+                + " partition " + partition + " have gaps, and are older than its delete.retention.ms, which must"
+                + " cover the longest stop. To rebuild the results, use " + Remedy.START_AGAIN;
+        if (onLoss == OnLoss.FAIL) {
+            throw new StartFailure(loss + ". To go on with such rows, start once with state.changes=warn");
+        }
+        log.warn("{}", loss);
     }
 }

@@ -198,7 +198,7 @@ public interface LogClient extends LogConnection {
 
     /** Returns a partition of a topic whose records behind some offsets have a gap that is old enough to be a removed tombstone. */
     default Optional<TopicPartition> findTombstoneGap(String topic, Map<TopicPartition, Long> offsets, long nowMs) {
-        return new TombstoneGaps(this, nowMs).find(topic, offsets, 0);
+        return new TombstoneGaps(this, nowMs).find(topic, offsets, true);
     }
 
     /**

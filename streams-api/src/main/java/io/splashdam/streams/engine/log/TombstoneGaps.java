@@ -13,8 +13,8 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /** Looks for the gaps that the log cleaner leaves where it removes tombstones (docs/internals/design/retention.md). */
 public record TombstoneGaps(LogClient logClient, long nowMs) {
-    /** A timestamp can be ahead of the time of its writing by this much. It is the default of {@code message.timestamp.after.max.ms}. */
-    public static final long CLOCK_SKEW_MS = 3_600_000;
+    /** Applies if a topic does not report its {@code message.timestamp.after.max.ms}. */
+    private static final String DEFAULT_AHEAD_MS = "3600000";
 
     /** Limits the time and the heap that {@link #hasReplacedRecord} takes. */
     private static final int MAX_COMPARED_KEYS = 100_000;
@@ -26,9 +26,18 @@ public record TombstoneGaps(LogClient logClient, long nowMs) {
         return isCleaned ? Long.parseLong(settings.getOrDefault("delete.retention.ms", "86400000")) : Long.MAX_VALUE;
     }
 
-    /** Returns a partition with a gap in those unread offsets that may have been written before {@code delete.retention.ms}. */
-    public Optional<TopicPartition> find(String topic, Map<TopicPartition, Long> offsets, long skewMs) {
-        long keptMs = keptMs(logClient.topicSettings(topic), nowMs);
+    /**
+     * Returns a partition with a gap in those unread offsets that may have been written before {@code delete.retention.ms}.
+     *
+     * @param trustsTimestamps true to take timestamps as the times of writing if the topic does not limit how far they are ahead
+     */
+    public Optional<TopicPartition> find(String topic, Map<TopicPartition, Long> offsets, boolean trustsTimestamps) {
+        Map<String, String> settings = logClient.topicSettings(topic);
+        long keptMs = keptMs(settings, nowMs);
+        long aheadMs = Long.parseLong(settings.getOrDefault("message.timestamp.after.max.ms", DEFAULT_AHEAD_MS));
+        boolean isExact =
+                "LogAppendTime".equals(settings.get("message.timestamp.type")) || (trustsTimestamps && aheadMs > nowMs);
+        long skewMs = isExact ? 0 : Math.min(aheadMs, keptMs);
         return offsets.entrySet().stream()
                 .filter(at -> at.getKey().topic().equals(topic) && at.getValue() > 0 && keptMs < nowMs)
                 .filter(at -> hasGap(at.getKey(), at.getValue(), endOfOld(at.getKey(), nowMs - keptMs + skewMs)))
@@ -39,9 +48,7 @@ public record TombstoneGaps(LogClient logClient, long nowMs) {
     /** Returns an offset from which all records have been written after a time. A timestamp in the future says nothing about that. */
     private long endOfOld(TopicPartition partition, long timeMs) {
         long recent = logClient.offsetForTime(partition, timeMs);
-        return recent < logClient.offsetForTime(partition, nowMs + CLOCK_SKEW_MS)
-                ? recent
-                : logClient.endOffset(partition);
+        return recent < logClient.offsetForTime(partition, nowMs) ? recent : logClient.endOffset(partition);
     }
 
     private boolean hasGap(TopicPartition partition, long from, long end) {

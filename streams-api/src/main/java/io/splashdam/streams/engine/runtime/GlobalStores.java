@@ -84,6 +84,9 @@ public final class GlobalStores implements AutoCloseable {
     /** The end offsets at the start, of those partitions that have not been read up to there. */
     private final Map<TopicPartition, Long> unreachedEnds = new HashMap<>();
 
+    /** When the stores that continue at their offsets were last in sync before the start, by topic. */
+    private final Map<String, Long> behindSinceMs = new HashMap<>();
+
     private final CountDownLatch filled = new CountDownLatch(1);
     private boolean isClosed;
 
@@ -286,6 +289,9 @@ public final class GlobalStores implements AutoCloseable {
                 }
             }
         }
+        if (isTrusted && store.stores().inSyncMs(store.store()) != StateBackend.NO_TIME) {
+            behindSinceMs.put(topic, store.stores().inSyncMs(store.store()));
+        }
         if (!isTrusted) {
             store.stores().discard(store.store());
             store.stores().discard(store.positions());
@@ -364,16 +370,23 @@ public final class GlobalStores implements AutoCloseable {
         } catch (OperatorFailure e) {
             throw ProcessingFailure.of(e, topology, ProcessingFailure.IN_PUNCTUATION);
         }
-        store.position(partition.partition(), batch.nextOffset(), nowMs);
+        boolean hasReachedEnd = batch.nextOffset() >= unreachedEnds.getOrDefault(partition, Long.MAX_VALUE);
+        if (hasReachedEnd) {
+            unreachedEnds.remove(partition);
+        }
+        store.position(partition.partition(), batch.nextOffset(), inSyncMs(partition.topic(), nowMs));
         long timestampMs = batch.records().count() > 0 ? batch.records().timestampMs(0) : InputLags.UNKNOWN_TIME;
         metrics.meter().lags().advance(partition, batch.nextOffset(), timestampMs);
-        Long end = unreachedEnds.get(partition);
-        if (end != null && batch.nextOffset() >= end) {
-            unreachedEnds.remove(partition);
-            if (unreachedEnds.isEmpty()) {
-                filled.countDown();
-            }
+        if (hasReachedEnd && unreachedEnds.isEmpty()) {
+            filled.countDown();
         }
+    }
+
+    /** A store keeps its age until it has caught up, because its unread tombstones may be that old. */
+    private long inSyncMs(String topic, long nowMs) {
+        boolean isBehind = !unreachedEnds.isEmpty()
+                && unreachedEnds.keySet().stream().anyMatch(each -> each.topic().equals(topic));
+        return isBehind ? behindSinceMs.getOrDefault(topic, nowMs) : nowMs;
     }
 
     /**
@@ -443,7 +456,7 @@ public final class GlobalStores implements AutoCloseable {
                 return;
             }
             open = new ArrayList<>(byTopic.values());
-            open.forEach(store -> store.stores().write(nowMs));
+            byTopic.forEach((topic, store) -> store.stores().write(inSyncMs(topic, nowMs)));
             open.forEach(store -> store.stores().flush());
         }
     }

@@ -80,7 +80,8 @@ final class OwnSettings extends SettingTable {
         define("state.changes", Type.STRING, Profile.isKafkaStreams() ? "warn" : "fail", ValidString.in("fail", "warn"))
                 .means(
                         "What happens if a [changed topology](../guides/changes.md) would lose or mix state, or if"
-                                + " [a capped retention](../operating/retention.md#clusters-with-a-policy) has deleted some: `fail`"
+                                + " [a capped retention](../operating/retention.md#clusters-with-a-policy) has deleted some, or if"
+                                + " [deletions were missed](../operating/retention.md#missed-deletions): `fail`"
                                 + " refuses the start, and `warn` logs the differences. The jar that replaces Kafka Streams warns.");
         define("state.changes.allow", Type.LIST, "")
                 .means("Allows stores to start empty, to be given up, or to keep their data despite a change. A refused"
