@@ -12,6 +12,7 @@ import io.splashdam.pipeline.connector.InputReview;
 import io.splashdam.pipeline.connector.RereadableSourceConnector;
 import io.splashdam.pipeline.connector.Source;
 import io.splashdam.pipeline.internal.remedy.PipelineRemedies;
+import io.splashdam.pipeline.internal.remedy.QuestionException;
 import io.splashdam.pipeline.internal.row.JsonRow;
 import java.io.IOException;
 import java.time.Duration;
@@ -181,7 +182,7 @@ public record JdbcSource(
                                 + ". To remove them, give each kind of reader a source and a topic of its own");
             }
         } else if (context.offsets().containsKey(table)) {
-            throw new IOException("a sink that upserts may have rows that " + table + " no longer has" + keep
+            throw new QuestionException("a sink that upserts may have rows that " + table + " no longer has" + keep
                     + ". To remove them, and to follow deletions from now on, use "
                     + PipelineRemedies.recalculate(List.of(context.name()), List.of("source." + context.name())));
         }

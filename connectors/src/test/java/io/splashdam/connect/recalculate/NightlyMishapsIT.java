@@ -48,6 +48,7 @@ class NightlyMishapsIT extends ShopFixture {
         Files.move(backup, input.directory.resolve("shop.db"), StandardCopyOption.REPLACE_EXISTING);
 
         assertThat(failure(program(SHOP))).hasMessageContainingAll("table revenue", "backup", "empty it", ".all()");
+        assertThat(failure(program(SHOP.withFactor(2)))).hasMessageContainingAll("backup", CHANGED_CODE);
         assertThat(input.rows("revenue", "city, cents")).containsExactly("Oslo,100");
 
         if (isEmptied) {
@@ -102,10 +103,10 @@ class NightlyMishapsIT extends ShopFixture {
     void failureWithoutThatAdviceDoesNotMentionTheCode() throws Exception {
         input.add("march", "s1", 0, 100);
         run(fed(SHOP));
-        Files.writeString(input.directory.resolve("orders/recalculated.csv"), "id,shop\n1,2,3\n");
+        Files.writeString(input.directory.resolve("orders/`pipeline.recalculate().csv"), "id,shop\n1,2,3\n");
 
         assertThat(failure(fed(SHOP.withFactor(2))))
-                .hasMessageContaining("recalculated.csv line 2")
+                .hasMessageContaining("recalculate().csv line 2")
                 .hasMessageNotContaining(CHANGED_CODE);
     }
 

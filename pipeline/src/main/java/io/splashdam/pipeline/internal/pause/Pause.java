@@ -1,8 +1,9 @@
 package io.splashdam.pipeline.internal.pause;
 
 import io.splashdam.pipeline.internal.graph.PartGraph;
-import io.splashdam.pipeline.internal.remedy.EditedInputException;
+import io.splashdam.pipeline.internal.remedy.ChangedCode;
 import io.splashdam.pipeline.internal.remedy.PipelineRemedies;
+import io.splashdam.pipeline.internal.remedy.QuestionException;
 import io.splashdam.streams.engine.metrics.ThisProcess;
 import io.splashdam.streams.engine.operator.FailedRecord;
 import org.jspecify.annotations.Nullable;
@@ -42,11 +43,11 @@ record Pause(
     }
 
     /** Returns the sentences that say how the part continues. */
-    String remedy(PartGraph parts) {
+    String remedy(PartGraph parts, ChangedCode changedCode) {
         if (isTemporary) {
             return "It tries again without a limit";
         }
-        if (failure instanceof EditedInputException) {
+        if (failure instanceof QuestionException) {
             return "Stop the service first";
         }
         String resume = "When the cause is removed, use " + PipelineRemedies.RESUME + ", or start again";
@@ -56,7 +57,7 @@ record Pause(
         // The topic keeps an unreadable line, so it would fail again after a correction of its file.
         String correction = RecordFailure.of(part, record, cause, FailedRecord.isUnreadable(failure))
                 .correctionOfFile(parts)
-                .map(steps -> "To process it, stop the service, correct " + steps)
+                .map(steps -> changedCode.addTo("To process it, stop the service, correct " + steps))
                 .orElse(resume);
         return "To move the record to topic " + part.deadLetterTopic() + " and continue, use the console or "
                 + PipelineRemedies.SKIP + ". " + correction;

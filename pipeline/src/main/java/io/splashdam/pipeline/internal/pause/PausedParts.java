@@ -213,7 +213,7 @@ public final class PausedParts implements PauseControl, ConnectorSupervisor, Aut
         long nowMs = clock.millis();
         boolean isRepeated = earlier != null && isTemporary;
         long sinceMs = earlier != null && isRepeated ? earlier.sinceMs() : nowMs;
-        String cause = changedCode.addTo(error);
+        String cause = ChangedCode.concerns(failure) ? changedCode.addTo(error) : error;
         var pause = new Pause(part, cause, failure, record, isTemporary, sinceMs, nowMs, false);
         pauses.put(part.name(), pause);
         part.pause(cause);
@@ -223,9 +223,8 @@ public final class PausedParts implements PauseControl, ConnectorSupervisor, Aut
     }
 
     private void report(Pause pause) {
-        String line = changedCode.addTo(pause.part().name() + " is paused: "
-                        + pause.cause().replaceFirst("\\.$", "") + ". " + pause.remedy(parts))
-                + ".";
+        String line = pause.part().name() + " is paused: " + pause.cause().replaceFirst("\\.$", "") + ". "
+                + pause.remedy(parts, changedCode) + ".";
         if (pause.record() != null || pause.failure() instanceof IOException) {
             log.error(line);
             log.debug("The stack of this failure", pause.failure());

@@ -15,7 +15,6 @@ import io.splashdam.pipeline.internal.remedy.ChangedCode;
 import io.splashdam.pipeline.internal.runtime.Failures;
 import io.splashdam.pipeline.internal.runtime.PipelineInstance;
 import io.splashdam.pipeline.internal.runtime.StartChecks;
-import io.splashdam.streams.engine.plan.StartFailure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -157,7 +156,7 @@ public final class ResultChecks {
             changedCode = new ChangedCode(review.noteOnChangedCode());
             instance.paused().setChangedCode(changedCode);
             if (review.isBlocked()) {
-                throw Refusals.blocked(review, isService);
+                throw changedCode.addTo(Refusals.blocked(review, isService));
             }
             start = new CheckedStart(
                     instance,
@@ -273,26 +272,18 @@ public final class ResultChecks {
     public void expectNoLosses(PipelineSummary summary) {
         // Repeated records can be late too, and a recalculation would count them twice.
         if (!findings.repeats().isEmpty()) {
-            throw withChangedCode(Refusals.repeated(findings.repeats()));
+            throw changedCode.addTo(Refusals.repeated(findings.repeats()));
         }
         if (!summary.losses().isEmpty()) {
-            throw withChangedCode(Refusals.incomplete(summary.losses(), obstaclesAtEnd));
+            throw changedCode.addTo(Refusals.incomplete(summary.losses(), obstaclesAtEnd));
         }
     }
 
-    /**
-     * Returns a failure whose advice to recalculate also says that the code has changed. The failure
-     * of an application's start is about the change itself, and stays as it is.
-     */
+    /** Adds to the question of a connector that the code has changed, and returns other failures as they are. */
     public RuntimeException withChangedCode(RuntimeException failure) {
-        String message = String.valueOf(failure.getMessage());
-        String completed = changedCode.addTo(message);
-        if (failure instanceof PipelineException advice
-                && !completed.equals(message)
-                && !(advice.getCause() instanceof StartFailure)) {
-            return new PipelineException(advice.reason(), completed, advice.getCause());
-        }
-        return failure;
+        return failure instanceof PipelineException advice && ChangedCode.concerns(advice)
+                ? changedCode.addTo(advice)
+                : failure;
     }
 
     private interface Action<T> {

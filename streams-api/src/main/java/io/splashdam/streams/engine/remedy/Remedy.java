@@ -1,7 +1,5 @@
 package io.splashdam.streams.engine.remedy;
 
-import java.util.stream.Stream;
-
 /**
  * Holds a part of a message in a form for each {@link Audience}, as in {@code "use " + Remedy.START_AGAIN}. The form is chosen when
  * the message is written, so do not keep the text in a constant. Immutable.
@@ -72,13 +70,6 @@ public record Remedy(String tool, String program, String java) {
             case PROGRAM -> program;
             case JAVA -> java;
         };
-    }
-
-    /** Returns true if a message has this {@link #command} for any audience, with or without further options. */
-    public boolean isNamedIn(String message) {
-        return Stream.of(tool, program, java)
-                .map(form -> form.replaceFirst("\\)?`$", ""))
-                .anyMatch(message::contains);
     }
 
     /**

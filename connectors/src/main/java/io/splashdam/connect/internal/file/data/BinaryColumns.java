@@ -6,6 +6,7 @@ import static java.util.stream.Collectors.joining;
 import io.splashdam.connect.format.ParquetRows;
 import io.splashdam.pipeline.connector.SourceOutput;
 import io.splashdam.pipeline.internal.remedy.PipelineRemedies;
+import io.splashdam.pipeline.internal.remedy.QuestionException;
 import io.splashdam.pipeline.internal.row.TopicReaders;
 import java.io.IOException;
 import java.net.URLDecoder;
@@ -62,7 +63,7 @@ public record BinaryColumns(DataFileOptions files) {
                 String reread = recorded().isEmpty()
                         ? ""
                         : " and use " + PipelineRemedies.reread(files.context().name());
-                throw new IOException(place + ": the column "
+                throw new QuestionException(place + ": the column "
                         + String.join(".", path).replace(TopicReaders.KEYS, "key")
                         + " has bytes without an annotation, which a String would get as hexadecimal digits. If they are text, set"
                         + " parquet.binary.as.string=true" + PipelineRemedies.inJava("withBinaryAsString") + reread

@@ -9,8 +9,8 @@ import io.splashdam.connect.format.ParquetRows;
 import io.splashdam.connect.format.WholeFiles;
 import io.splashdam.connect.internal.format.PathFields;
 import io.splashdam.pipeline.connector.SourceConnector;
-import io.splashdam.pipeline.internal.remedy.EditedInputException;
 import io.splashdam.pipeline.internal.remedy.PipelineRemedies;
+import io.splashdam.pipeline.internal.remedy.QuestionException;
 import io.splashdam.pipeline.internal.row.ReadTopic;
 import io.splashdam.pipeline.internal.row.TopicReaders;
 import java.io.IOException;
@@ -98,7 +98,7 @@ public record DataFileOptions(
      */
     void expectInOrder(String name, String latest) throws IOException {
         if (!isMirror && !isInOrderOfArrival && PathOrder.compare(name, latest) < 0) {
-            throw new EditedInputException(
+            throw new QuestionException(
                     name + " has arrived after " + latest + ", although its path comes first, so it would"
                             + " replace newer rows. Remove it, or rename it if its rows are the newest. If the file that arrives last"
                             + " always has the newest rows, declare order=arrival"

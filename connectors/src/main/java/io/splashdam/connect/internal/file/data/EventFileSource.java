@@ -9,7 +9,7 @@ import io.splashdam.pipeline.connector.RetriableFailure;
 import io.splashdam.pipeline.connector.Source;
 import io.splashdam.pipeline.connector.SourceConnector.Repeats;
 import io.splashdam.pipeline.connector.SourceOutput;
-import io.splashdam.pipeline.internal.remedy.EditedInputException;
+import io.splashdam.pipeline.internal.remedy.QuestionException;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -75,7 +75,7 @@ public final class EventFileSource implements Source {
     private @Nullable FileListing mirrored;
 
     /** Is thrown when all that precedes its line has been committed. A review then finds the file unfinished, and examines it. */
-    private @Nullable EditedInputException question;
+    private @Nullable QuestionException question;
 
     private boolean hasUncommittedOutput;
 
@@ -374,7 +374,7 @@ public final class EventFileSource implements Source {
             lines.admit(file, isOverwritten, Objects.requireNonNull(listed), mayReadTopic);
         } catch (RetriableFailure e) {
             return Result.CHANGED;
-        } catch (EditedInputException e) {
+        } catch (QuestionException e) {
             if (isOverwritten && !files.isOnce() && file.hasChanged() && editedMs(file.name()) < watch.patienceMs()) {
                 return Result.CHANGED;
             }

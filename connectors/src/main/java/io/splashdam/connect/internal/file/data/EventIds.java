@@ -1,7 +1,7 @@
 package io.splashdam.connect.internal.file.data;
 
-import io.splashdam.pipeline.internal.remedy.EditedInputException;
 import io.splashdam.pipeline.internal.remedy.PipelineRemedies;
+import io.splashdam.pipeline.internal.remedy.QuestionException;
 import java.util.List;
 
 /**
@@ -49,8 +49,8 @@ public record EventIds(Rule rule, List<String> columns, List<String> ignored) {
     }
 
     /** Returns the failure of a feed that cannot tell whether a line is new. */
-    static EditedInputException question(String problem) {
-        return new EditedInputException(
+    static QuestionException question(String problem) {
+        return new QuestionException(
                 problem + ", so the source cannot tell which lines are new. Declare the columns that"
                         + " identify an event with id=COLUMNS" + PipelineRemedies.inJava("identifiedBy")
                         + ", or id=* if equal lines are"

@@ -3,8 +3,8 @@ package io.splashdam.connect.internal.file.data;
 import io.splashdam.connect.internal.file.log.LogPositions;
 import io.splashdam.connect.internal.table.WriterId;
 import io.splashdam.pipeline.connector.SourceRecord;
-import io.splashdam.pipeline.internal.remedy.EditedInputException;
 import io.splashdam.pipeline.internal.remedy.PipelineRemedies;
+import io.splashdam.pipeline.internal.remedy.QuestionException;
 import io.splashdam.streams.engine.remedy.Remedy;
 import io.splashdam.streams.engine.source.LineHeader;
 import java.io.IOException;
@@ -53,8 +53,7 @@ final class ForeignOffsets {
                 : PipelineRemedies.reread(files.context().name())
                         + " to replace the records that the files still hold, or " + PipelineRemedies.ACCEPT
                         + " to keep the old records and read only the new ones";
-        return new EditedInputException(
-                String.join(", and ", edits) + ", so the source cannot continue; use " + answers);
+        return new QuestionException(String.join(", and ", edits) + ", so the source cannot continue; use " + answers);
     }
 
     /** Says that the topic of a mirror may have records which the files have forgotten. */

@@ -4,8 +4,8 @@ import io.splashdam.pipeline.connector.SourceConnector.Repeats;
 import io.splashdam.pipeline.connector.SourceRecord;
 import io.splashdam.pipeline.internal.index.Digest;
 import io.splashdam.pipeline.internal.index.DigestTable;
-import io.splashdam.pipeline.internal.remedy.EditedInputException;
 import io.splashdam.pipeline.internal.remedy.PipelineRemedies;
+import io.splashdam.pipeline.internal.remedy.QuestionException;
 import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -43,7 +43,7 @@ final class MirrorCheck {
     /**
      * Reads the listed files. If a line lacks the id, or a file repeats one, it records that the lines have no ids.
      *
-     * @throws EditedInputException if the lines have ids, and two files share one
+     * @throws QuestionException if the lines have ids, and two files share one
      */
     void check(FileListing listing) throws IOException {
         List<DataFile> all = List.copyOf(listing.files());
@@ -63,7 +63,7 @@ final class MirrorCheck {
             return;
         }
         if (repetition != null) {
-            throw new EditedInputException(repetition + ", so the mirror would count this event twice. If a file is a"
+            throw new QuestionException(repetition + ", so the mirror would count this event twice. If a file is a"
                     + " copy, remove it. If the exports overlap, read them as a feed"
                     + PipelineRemedies.inJava("DataFiles.feed")
                     + ". If each line has to arrive, because the ids begin again or later files update rows, declare id=none"

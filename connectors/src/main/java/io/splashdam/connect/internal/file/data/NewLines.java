@@ -91,7 +91,7 @@ final class NewLines implements AutoCloseable {
      * Called before a file is opened. Changes no position.
      *
      * @param mayReadTopic the result of {@link #needsHistory}
-     * @throws EditedInputException if the user has to decide about its lines
+     * @throws QuestionException if the user has to decide about its lines
      */
     void admit(DataFile file, boolean isOverwritten, FileListing listing, boolean mayReadTopic) throws IOException {
         if (files.isMirror()) {

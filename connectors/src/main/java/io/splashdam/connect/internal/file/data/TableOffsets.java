@@ -212,7 +212,7 @@ public final class TableOffsets {
      * Returns the files whose rows a reading applies. A feed leaves out an unchanged file if a newer one may have replaced its rows, and
      * cannot be applied after it.
      *
-     * @throws EditedInputException if a file has arrived too late
+     * @throws QuestionException if a file has arrived too late
      */
     List<DataFile> filesToRead(FileListing listing, SortedMap<String, FilePosition> present) throws IOException {
         Map<String, String> renamed = renamed(present);

@@ -10,6 +10,7 @@ import io.splashdam.pipeline.connector.RowSink.RowFields;
 import io.splashdam.pipeline.connector.SinkConnector;
 import io.splashdam.pipeline.connector.SinkRecord;
 import io.splashdam.pipeline.internal.remedy.PipelineRemedies;
+import io.splashdam.pipeline.internal.remedy.QuestionException;
 import io.splashdam.streams.engine.remedy.Remedy;
 import java.io.IOException;
 import java.sql.SQLException;
@@ -154,10 +155,11 @@ public final class JdbcSinkWriter implements RowSink {
 
     private void reportOtherTable(String earlier) throws IOException, SQLException {
         if (!rows.table().isIdempotent() && catalog().hasRows()) {
-            throw new IOException("the offsets of " + id + " belong to table " + earlier + ", and table " + sink.table()
-                    + " has rows that could be inserted twice. If these are the rows of " + earlier
-                    + ", keep the offsets with "
-                    + claims.statementToKeepOffsets() + "; otherwise use " + Remedy.RECALCULATE);
+            throw new QuestionException(
+                    "the offsets of " + id + " belong to table " + earlier + ", and table " + sink.table()
+                            + " has rows that could be inserted twice. If these are the rows of " + earlier
+                            + ", keep the offsets with "
+                            + claims.statementToKeepOffsets() + "; otherwise use " + Remedy.RECALCULATE);
         }
         log.warn(
                 "{} has written table {} so far; it writes its topics from their beginning to table {}",
@@ -177,11 +179,12 @@ public final class JdbcSinkWriter implements RowSink {
                 && rows.table().isIdempotent()
                 && isOwnTable()
                 && catalog().hasRows()) {
-            throw new IOException("table " + sink.table() + " has the rows of another calculation of topic " + topic
-                    + ", as after the restore of a backup, and they would remain beside the present results. To write"
-                    + " the table again, empty it, or use " + PipelineRemedies.RECALCULATE_ALL
-                    + ". To keep its rows, run "
-                    + claims.statementToForget(id) + " AND topic = '" + topic + "'");
+            throw new QuestionException(
+                    "table " + sink.table() + " has the rows of another calculation of topic " + topic
+                            + ", as after the restore of a backup, and they would remain beside the present results. To write"
+                            + " the table again, empty it, or use " + PipelineRemedies.RECALCULATE_ALL
+                            + ". To keep its rows, run "
+                            + claims.statementToForget(id) + " AND topic = '" + topic + "'");
         }
     }
 

@@ -1,8 +1,8 @@
 package io.splashdam.connect.internal.jdbc.source;
 
 import io.splashdam.connect.internal.jdbc.sql.SqlFailure;
-import io.splashdam.pipeline.internal.remedy.EditedInputException;
 import io.splashdam.pipeline.internal.remedy.PipelineRemedies;
+import io.splashdam.pipeline.internal.remedy.QuestionException;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.sql.Connection;
@@ -118,7 +118,7 @@ public record PositionCheck(List<String> objections, Map<String, String> accepte
     }
 
     private static IOException question(String sourceName, List<String> objections) {
-        return new EditedInputException(String.join(", and ", objections) + ", so rows could be missed; use "
+        return new QuestionException(String.join(", and ", objections) + ", so rows could be missed; use "
                 + PipelineRemedies.reread(sourceName) + " to read the table from its beginning, or "
                 + PipelineRemedies.ACCEPT + " to read only later rows");
     }
