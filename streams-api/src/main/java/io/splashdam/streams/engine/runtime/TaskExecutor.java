@@ -166,7 +166,8 @@ final class TaskExecutor {
                 }
             }
             replayLetters();
-            hasUncommitted |= dispatcher.advanceClocks() || hasPunctuated || dispatcher.hasUncommittedTimes();
+            hasUncommitted |= dispatcher.advanceClocks() || hasPunctuated;
+            hasUncommitted = hasUncommitted || dispatcher.hasUncommittedTimes();
             if (Math.abs(nowMs - sentMs) >= LINGER_MS) {
 
                 sendBlocks();
