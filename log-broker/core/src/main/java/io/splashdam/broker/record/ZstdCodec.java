@@ -22,6 +22,12 @@ final class ZstdCodec implements Codec {
      */
     private static final int QUICK_LEVEL = 1;
 
+    /** Shorter matches cost time, and save hardly any bytes ("JSON" in docs/internals/performance-notes.md). */
+    private static final int QUICK_MIN_MATCH_BYTES = 7;
+
+    /** Leaves a parameter to the level. */
+    private static final int OF_LEVEL = 0;
+
     /** The number of pooled contexts of each kind. A compression context holds about 1 MB of native memory. */
     private static final int KEPT_CONTEXTS = 4;
 
@@ -32,20 +38,20 @@ final class ZstdCodec implements Codec {
 
     @Override
     public void compress(byte[] from, int start, int length, BoundedBytes into) {
-        compress(LEVEL, from, start, length, into);
+        compress(LEVEL, OF_LEVEL, from, start, length, into);
     }
 
     @Override
     public void compressQuickly(byte[] from, int start, int length, BoundedBytes into) {
-        compress(QUICK_LEVEL, from, start, length, into);
+        compress(QUICK_LEVEL, QUICK_MIN_MATCH_BYTES, from, start, length, into);
     }
 
-    private void compress(int level, byte[] from, int start, int length, BoundedBytes into) {
+    private void compress(int level, int minMatchBytes, byte[] from, int start, int length, BoundedBytes into) {
         int most = (int) Zstd.compressBound(length);
         into.reserve(most);
         ZstdCompressCtx context = packing.acquire();
         try {
-            context.setLevel(level);
+            context.setLevel(level).setMinMatch(minMatchBytes);
             into.advance(context.compressByteArray(into.array(), into.size(), most, from, start, length));
         } finally {
             packing.release(context);
