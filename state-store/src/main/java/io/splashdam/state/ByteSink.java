@@ -43,6 +43,13 @@ public final class ByteSink {
         this.size = size;
     }
 
+    /** Adds bytes with any content, which the caller then sets in the {@link #array} that this method returns. */
+    public byte[] extend(int count) {
+        room(count);
+        size += count;
+        return bytes;
+    }
+
     public void writeByte(int value) {
         room(1);
         bytes[size++] = (byte) value;

@@ -80,6 +80,11 @@ final class JsonCodec<T> implements CodecSerde<T> {
     /** Null until it is needed. */
     private volatile @Nullable Codec<T> ofState;
 
+    // These are null until they are needed, and for a class that is not plain. Fingerprints ignore them, as they are
+    // not final.
+    private volatile @Nullable PlainRecordReader plainReader;
+    private volatile @Nullable PlainRecordWriter plainWriter;
+
     JsonCodec(Class<T> type, ObjectMapper mapper, boolean hasDefaultRules, boolean isOfKeys) {
         Jackson2.refuseIn(type);
         this.ofTopics = this;
@@ -220,9 +225,17 @@ final class JsonCodec<T> implements CodecSerde<T> {
         if (quickReader == null || !(value instanceof Record)) {
             return false;
         }
-        PlainRecordWriter plain =
-                type == value.getClass() || type == Object.class ? PlainRecordWriter.of(value.getClass()) : null;
+        PlainRecordWriter plain = type == value.getClass()
+                ? plainWriter()
+                : type == Object.class ? PlainRecordWriter.of(value.getClass()) : null;
         return plain != null && plain.write(value, decimals(), into);
+    }
+
+    private @Nullable PlainRecordWriter plainWriter() {
+        if (plainWriter == null && PlainRecordWriter.of(type) instanceof PlainRecordWriter found) {
+            plainWriter = found;
+        }
+        return plainWriter;
     }
 
     @Override
@@ -247,7 +260,12 @@ final class JsonCodec<T> implements CodecSerde<T> {
     }
 
     private @Nullable PlainRecordReader plainReader() {
-        return quickReader == null ? null : PlainRecordReader.of(type);
+        if (plainReader == null
+                && quickReader != null
+                && PlainRecordReader.of(type) instanceof PlainRecordReader found) {
+            plainReader = found;
+        }
+        return plainReader;
     }
 
     @Override

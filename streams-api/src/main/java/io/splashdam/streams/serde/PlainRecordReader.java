@@ -1,5 +1,9 @@
 package io.splashdam.streams.serde;
 
+import static io.splashdam.streams.serde.PlainTokens.NOT_PLAIN;
+import static io.splashdam.streams.serde.PlainTokens.after;
+
+import io.splashdam.streams.serde.PlainTokens.Name;
 import java.lang.reflect.RecordComponent;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -14,7 +18,7 @@ import tools.jackson.databind.DeserializationContext;
 import tools.jackson.databind.deser.SettableBeanProperty;
 
 /**
- * Reads a record of {@linkplain PlainValue scalars, records and containers} from {@linkplain PlainJsonCursor plain JSON},
+ * Reads a record of {@linkplain PlainValue scalars, records and containers} from {@linkplain PlainTokens plain JSON},
  * without a parser of Jackson (docs/internals/design/serialization.md). It either has the result of the default mapper,
  * or it has none and leaves the JSON to that mapper. Thread-safe.
  */
@@ -27,6 +31,7 @@ final class PlainRecordReader {
 
     private static final int MAX_COMPONENTS = Long.SIZE;
     private static final int UNKNOWN = -1;
+    private static final int ALL = -2;
 
     private static final ClassValue<Optional<PlainRecordReader>> READERS = new ClassValue<>() {
         @Override
@@ -45,9 +50,6 @@ final class PlainRecordReader {
 
     /** The names that have occurred, in the order of their first occurrence. A new name replaces the array. */
     private volatile Name[] names = {};
-
-    /** @param component the index of the component, or {@link #UNKNOWN} */
-    private record Name(String text, PlainJsonCursor.Name json, int component) {}
 
     private PlainRecordReader(Class<?> type, RecordCreator creator, List<PlainValue> types) {
         this.type = type;
@@ -115,46 +117,62 @@ final class PlainRecordReader {
      * @throws RuntimeException if only Jackson can read the JSON, or explain the failure
      */
     @Nullable
-    Object read(byte[] bytes, int at, int length) {
-        var in = new PlainJsonCursor(bytes, at, length);
-        Object record = length > MAX_JSON_BYTES ? null : read(in);
-        return in.isAtEnd() ? record : null;
+    Object read(byte[] json, int at, int length) {
+        var values = new Object[types.length];
+        int end = at + length;
+        int next = length > MAX_JSON_BYTES ? NOT_PLAIN : readFields(json, at, end, values, ALL);
+        return PlainTokens.afterSpaces(json, next, end) == end ? creator.create(values) : null;
     }
 
-    /** Reads the next object, like {@link #read(byte[], int, int)}. */
-    @Nullable
-    Object read(PlainJsonCursor in) {
-        if (!in.skip('{')) {
-            return null;
-        }
+    /** Reads a record within another value, like {@link PlainValue#read}. */
+    int read(byte[] json, int at, int end, @Nullable Object[] into, int index) {
         var values = new Object[types.length];
+        int next = readFields(json, at, end, values, ALL);
+        into[index] = next == NOT_PLAIN ? null : creator.create(values);
+        return next;
+    }
+
+    /**
+     * Reads the arguments of the constructor from an object, and returns the next position.
+     *
+     * @param wanted {@link #ALL}, or the only component to read. Reading then ends after its first field
+     */
+    private int readFields(byte[] json, int from, int end, Object[] values, int wanted) {
         long present = 0;
-        int name = -1;
+        int index = 0;
         Name[] known = names;
-        do {
-            if (++name >= known.length || !in.skip(known[name].json)) {
-                name = readOtherName(in);
-                known = names;
-            }
-            if (name < 0) {
-                return null;
-            }
-            int component = known[name].component;
-            if (component == UNKNOWN) {
-                if (!in.skipValue()) {
-                    return null;
+        int at = after('{', json, from, end);
+        while (true) {
+            at = PlainTokens.afterSpaces(json, at, end);
+            int value = index < known.length ? known[index].after(json, at, end) : NOT_PLAIN;
+            if (value == NOT_PLAIN) {
+                index = indexOfName(json, at, end);
+                if (index < 0) {
+                    return NOT_PLAIN;
                 }
-                continue;
+                known = names;
+                value = after(':', json, PlainTokens.afterText(json, at, end), end);
             }
-            Object value = types[component].read(in);
-            if (value == PlainValue.NOT_PLAIN || (present & 1L << component) != 0) {
-                return null;
+            int component = known[index++].component;
+            if (component == UNKNOWN || (wanted != ALL && component != wanted)) {
+                at = PlainTokens.afterValue(json, value, end);
+            } else if ((present & 1L << component) != 0) {
+                return NOT_PLAIN;
+            } else {
+                at = types[component].read(json, value, end, values, component);
+                if (wanted != ALL) {
+                    return at;
+                }
+                present |= 1L << component;
             }
-            values[component] = value;
-            present |= 1L << component;
-        } while (in.skip(','));
+            at = PlainTokens.afterSpaces(json, at, end);
+            if (!PlainTokens.isAt(',', json, at, end)) {
+                break;
+            }
+            at++;
+        }
         boolean isComplete = Long.bitCount(present) == values.length || addAbsent(values, present);
-        return isComplete && in.skip('}') ? creator.create(values) : null;
+        return isComplete && PlainTokens.isAt('}', json, at, end) ? at + 1 : NOT_PLAIN;
     }
 
     /** Returns the index of the component with a name, or -1 unless that is an instant. */
@@ -170,38 +188,30 @@ final class PlainRecordReader {
 
     /** Reads an object up to the first field of a component. Returns its instant, or null if only the whole object can tell. */
     @Nullable
-    Instant readInstant(byte[] bytes, int at, int length, int component) {
-        var in = new PlainJsonCursor(bytes, at, length);
+    Instant readInstant(byte[] json, int at, int length, int component) {
+        var values = new Object[types.length];
         try {
-            int name = -1;
-            for (char before = '{'; in.skip(before); before = ',') {
-                Name[] known = names;
-                name = ++name < known.length && in.skip(known[name].json) ? name : readOtherName(in);
-                if (name >= 0 && names[name].component == component) {
-                    return types[component].read(in) instanceof Instant time ? time : null;
-                } else if (name < 0 || !in.skipValue()) {
-                    break;
-                }
-            }
+            readFields(json, at, at + length, values, component);
         } catch (RuntimeException e) {
             // Reading the whole value explains the failure.
         }
-        return null;
+        return (Instant) values[component];
     }
 
-    /** Reads a name that does not follow the last one in {@link #names}. Returns its index there, or -1. */
-    private int readOtherName(PlainJsonCursor in) {
+    /** Returns the index in {@link #names} of a name that does not follow the last one there, or -1. */
+    private int indexOfName(byte[] json, int at, int end) {
         Name[] known = names;
         for (int index = 0; index < known.length; index++) {
-            if (in.skip(known[index].json)) {
+            if (known[index].after(json, at, end) != NOT_PLAIN) {
                 return index;
             }
         }
-        if (!in.nextName()) {
+        int next = PlainTokens.afterName(json, at, end);
+        if (after(':', json, next, end) == NOT_PLAIN) {
             return -1;
         }
         // A known name may have white space before its colon.
-        String text = in.text();
+        String text = PlainTokens.text(json, at + 1, next - 1);
         for (int index = 0; index < known.length; index++) {
             if (known[index].text.equals(text)) {
                 return index;
@@ -214,7 +224,7 @@ final class PlainRecordReader {
     private synchronized int addName(String text) {
         Integer component = creator.indexOf(text);
         Name[] more = Arrays.copyOf(names, names.length + 1);
-        more[names.length] = new Name(text, new PlainJsonCursor.Name(text), component == null ? UNKNOWN : component);
+        more[names.length] = new Name(text, component == null ? UNKNOWN : component);
         names = more;
         return more.length - 1;
     }
@@ -222,12 +232,11 @@ final class PlainRecordReader {
     /** Returns false if a missing component is required, or is a primitive, which is 0 only in stored values. */
     private boolean addAbsent(Object[] values, long present) {
         for (int component = 0; component < types.length; component++) {
-            if ((present & 1L << component) == 0) {
-                values[component] = types[component].ofNull();
-                if (values[component] == PlainValue.NOT_PLAIN
-                        || creator.components().get(component).isRequired()) {
-                    return false;
-                }
+            boolean isAbsent = (present & 1L << component) == 0;
+            if (isAbsent
+                    && (!types[component].setNull(values, component)
+                            || creator.components().get(component).isRequired())) {
+                return false;
             }
         }
         return true;

@@ -1,5 +1,8 @@
 package io.splashdam.streams.serde;
 
+import static io.splashdam.streams.serde.PlainTokens.NOT_PLAIN;
+import static io.splashdam.streams.serde.PlainTokens.after;
+
 import java.lang.invoke.MethodType;
 import java.math.BigDecimal;
 import java.time.Instant;
@@ -10,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -22,9 +26,6 @@ import tools.jackson.databind.deser.SettableBeanProperty;
 
 /** Converts the usual forms of a value to the type of a component, as the default mapper does. Thread-safe. */
 final class PlainValue {
-    /** The result for JSON that Jackson has to read. */
-    static final Object NOT_PLAIN = new Object();
-
     private static final int UUID_CHARACTERS = 36;
 
     /** From this number on, a float cannot hold every integer. */
@@ -73,12 +74,16 @@ final class PlainValue {
     /** Reads the elements of a collection, the values of a map, or the content of an {@code Optional}. */
     private final @Nullable PlainValue elements;
 
+    /** Null unless the value is a text. */
+    private final @Nullable KnownTexts texts;
+
     private PlainValue(Kind kind, boolean isPrimitive, Function<String, ?> parse) {
         this.kind = kind;
         this.isPrimitive = isPrimitive;
         this.parse = parse;
         this.record = null;
         this.elements = null;
+        this.texts = kind == Kind.TEXT ? new KnownTexts() : null;
     }
 
     private PlainValue(Kind kind, @Nullable PlainRecordReader record, @Nullable PlainValue elements) {
@@ -87,6 +92,7 @@ final class PlainValue {
         this.parse = Function.identity();
         this.record = record;
         this.elements = elements;
+        this.texts = null;
     }
 
     /**
@@ -151,104 +157,108 @@ final class PlainValue {
                 || (elements != null && elements.hasDoubles());
     }
 
-    /** Reads the next value. Returns {@link #NOT_PLAIN} if Jackson has to read it. */
-    @Nullable
-    Object read(PlainJsonCursor in) {
-        if (kind == Kind.OPTIONAL && elements != null) {
-            return elements.readOptional(in);
-        }
-        Object value;
-        if (in.isAtStructure()) {
-            value = record != null ? record.read(in) : elements != null ? elements.readAll(kind, in) : null;
-        } else if (!in.next()) {
+    /** Reads white space and a value into an element of an array. Returns the next position, as {@link PlainTokens} does. */
+    int read(byte[] json, int from, int end, @Nullable Object[] into, int index) {
+        int at = PlainTokens.afterSpaces(json, from, end);
+        if (at >= end) {
             return NOT_PLAIN;
-        } else if (in.isNull()) {
-            return ofNull();
-        } else {
-            value = convert(in);
         }
-        return value == null ? NOT_PLAIN : value;
-    }
-
-    /** Returns the result for {@code null} and for a missing field. */
-    @Nullable
-    Object ofNull() {
-        if (kind == Kind.OPTIONAL) {
-            return Optional.empty();
+        int first = json[at];
+        if (elements != null || record != null || first == 'n') {
+            return readOther(json, at, end, into, index);
         }
-        return isPrimitive ? NOT_PLAIN : null;
+        int quotes = first == '"' ? 1 : 0;
+        int next = quotes > 0 ? PlainTokens.afterText(json, at, end) : PlainTokens.afterWord(json, at, end);
+        Object value = next == NOT_PLAIN ? null : convert(json, at + quotes, next - quotes, quotes > 0);
+        into[index] = value;
+        return value == null ? NOT_PLAIN : next;
     }
 
-    private Object readOptional(PlainJsonCursor in) {
-        Object content = read(in);
-        return content == NOT_PLAIN ? NOT_PLAIN : Optional.ofNullable(content);
+    private int readOther(byte[] json, int at, int end, @Nullable Object[] into, int index) {
+        if (json[at] == 'n') {
+            int next = PlainTokens.afterWord(json, at, end);
+            return PlainScalars.is("null", json, at, next) && setNull(into, index) ? next : NOT_PLAIN;
+        }
+        if (record != null) {
+            return record.read(json, at, end, into, index);
+        }
+        PlainValue each = Objects.requireNonNull(elements);
+        if (kind != Kind.OPTIONAL) {
+            return each.readAll(kind, json, at, end, into, index);
+        }
+        int next = each.read(json, at, end, into, index);
+        into[index] = Optional.ofNullable(into[index]);
+        return next;
     }
 
-    private @Nullable Object readAll(Kind container, PlainJsonCursor in) {
-        return container == Kind.MAP
-                ? readMap(in)
-                : readArray(in, container == Kind.SET ? new LinkedHashSet<>() : new ArrayList<>());
+    /** Sets the result for {@code null} and for a missing field. Returns false if there is none. */
+    boolean setNull(@Nullable Object[] into, int index) {
+        into[index] = kind == Kind.OPTIONAL ? Optional.empty() : null;
+        return !isPrimitive;
     }
 
-    private @Nullable Object readArray(PlainJsonCursor in, Collection<@Nullable Object> all) {
-        if (!in.skip('[')) {
+    /** Reads a collection or a map of this value. Each element passes the place of the result. */
+    private int readAll(Kind container, byte[] json, int from, int end, @Nullable Object[] into, int index) {
+        Map<String, @Nullable Object> map = container == Kind.MAP ? new LinkedHashMap<>() : null;
+        Collection<@Nullable Object> all = container == Kind.SET ? new LinkedHashSet<>() : new ArrayList<>();
+        char closing = map != null ? '}' : ']';
+        int at = after(map != null ? '{' : '[', json, from, end);
+        int next = after(closing, json, at, end) == NOT_PLAIN ? at : NOT_PLAIN;
+        for (; next != NOT_PLAIN; next = after(',', json, at, end)) {
+            if (map == null) {
+                at = read(json, next, end, into, index);
+                all.add(into[index]);
+                continue;
+            }
+            int key = PlainTokens.afterSpaces(json, next, end);
+            int afterKey = PlainTokens.afterName(json, key, end);
+            at = read(json, after(':', json, afterKey, end), end, into, index);
+            if (at != NOT_PLAIN) {
+                map.put(PlainTokens.text(json, key + 1, afterKey - 1), into[index]);
+            }
+        }
+        into[index] = map != null ? map : all;
+        return after(closing, json, at, end);
+    }
+
+    /** Converts a scalar without its quotes. Returns null if Jackson has to read it. */
+    private @Nullable Object convert(byte[] json, int from, int to, boolean isText) {
+        if (texts != null) {
+            return isText ? texts.of(json, from, to) : null;
+        } else if (kind == Kind.LONG || kind == Kind.INT || kind == Kind.SHORT) {
+            return ofInteger(PlainScalars.integer(json, from, to));
+        } else if (kind == Kind.INSTANT
+                && isText
+                && IsoTimes.usualInstant(json, from, to - from) instanceof Instant usual) {
+            return usual;
+        }
+        return convertText(json, from, to, isText);
+    }
+
+    private @Nullable Object ofInteger(long number) {
+        if (kind == Kind.LONG) {
+            return number != PlainScalars.NO_INTEGER ? number : null;
+        } else if (kind == Kind.INT) {
+            return number == (int) number ? (int) number : null;
+        }
+        return number == (short) number ? (short) number : null;
+    }
+
+    private @Nullable Object convertText(byte[] json, int from, int to, boolean isText) {
+        if (kind == Kind.BOOLEAN) {
+            boolean isTrue = PlainScalars.is("true", json, from, to);
+            return isTrue || PlainScalars.is("false", json, from, to) ? isTrue : null;
+        } else if (kind == Kind.PARSED || kind == Kind.INSTANT) {
+            return isText ? parse.apply(PlainTokens.text(json, from, to)) : null;
+        } else if (!PlainScalars.isDecimal(json, from, to)) {
             return null;
         }
-        if (in.skip(']')) {
-            return all;
-        }
-        do {
-            Object element = read(in);
-            if (element == NOT_PLAIN) {
-                return null;
-            }
-            all.add(element);
-        } while (in.skip(','));
-        return in.skip(']') ? all : null;
-    }
-
-    private @Nullable Object readMap(PlainJsonCursor in) {
-        if (!in.skip('{')) {
-            return null;
-        }
-        Map<String, @Nullable Object> all = new LinkedHashMap<>();
-        if (in.skip('}')) {
-            return all;
-        }
-        do {
-            if (!in.nextName()) {
-                return null;
-            }
-            String key = in.text();
-            Object value = read(in);
-            if (value == NOT_PLAIN) {
-                return null;
-            }
-            all.put(key, value);
-        } while (in.skip(','));
-        return in.skip('}') ? all : null;
-    }
-
-    /** Converts the last scalar of a cursor, which is not {@code null}. Returns null if Jackson has to read it. */
-    private @Nullable Object convert(PlainJsonCursor in) {
+        String number = PlainTokens.text(json, from, to);
         return switch (kind) {
-            case TEXT -> in.isText() ? in.text() : null;
-            case SHORT -> readShort(in.integer());
-            case INT -> readInt(in.integer());
-            case LONG -> readLong(in.integer());
-            case FLOAT -> in.isDecimal() ? readFloat(in.text()) : null;
-            case DOUBLE -> in.isDecimal() ? NumberInput.parseDouble(in.text(), true) : null;
-            case DECIMAL -> in.isDecimal() ? new BigDecimal(in.text()) : null;
-            case BOOLEAN -> in.is("true") || in.is("false") ? in.is("true") : null;
-            case PARSED -> in.isText() ? parse.apply(in.text()) : null;
-            case INSTANT -> in.isText() ? readInstant(in) : null;
-            case RECORD, LIST, SET, MAP, OPTIONAL -> null;
+            case FLOAT -> readFloat(number);
+            case DOUBLE -> NumberInput.parseDouble(number, true);
+            default -> new BigDecimal(number);
         };
-    }
-
-    private @Nullable Object readInstant(PlainJsonCursor in) {
-        Instant usual = in.instant();
-        return usual != null ? usual : parse.apply(in.text());
     }
 
     /** The JDK also accepts texts that Jackson refuses, such as {@code 1-2-3-4-5}. */
@@ -263,17 +273,5 @@ final class PlainValue {
         return Math.abs(number) < FLOAT_LIMIT && (number != 0 || NumberInput.parseDouble(text, true) == 0)
                 ? number
                 : null;
-    }
-
-    private static @Nullable Short readShort(long number) {
-        return number == (short) number ? (short) number : null;
-    }
-
-    private static @Nullable Integer readInt(long number) {
-        return number == (int) number ? (int) number : null;
-    }
-
-    private static @Nullable Long readLong(long number) {
-        return number != PlainJsonCursor.NO_INTEGER ? number : null;
     }
 }

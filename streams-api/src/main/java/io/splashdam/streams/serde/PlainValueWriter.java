@@ -61,8 +61,10 @@ interface PlainValueWriter {
         } else if (JacksonAnnotations.isPlainEnum(type)) {
             return (constant, _, into) -> writeQuoted(((Enum<?>) type.cast(constant)).name(), into);
         } else if (type == Long.class) {
-            return (number, _, into) -> writeUnquoted(Long.toString((Long) number), into);
-        } else if (type == Integer.class || type == Short.class || type == Boolean.class) {
+            return (number, _, into) -> writeInteger((Long) number, into);
+        } else if (type == Integer.class) {
+            return (number, _, into) -> writeInteger((Integer) number, into);
+        } else if (type == Short.class || type == Boolean.class) {
             return (value, _, into) -> writeUnquoted(type.cast(value).toString(), into);
         } else if (type == Double.class || type == Float.class) {
             return (number, _, into) -> Double.isFinite(((Number) type.cast(number)).doubleValue())
@@ -98,11 +100,41 @@ interface PlainValueWriter {
         return true;
     }
 
+    private static boolean writeInteger(long number, ByteSink into) {
+        if (number < 0) {
+            into.writeByte('-');
+        }
+        int digits = 1;
+        for (long rest = number / 10; rest != 0; rest /= 10) {
+            digits++;
+        }
+        byte[] json = into.extend(digits);
+        int at = into.size();
+        long rest = number;
+        do {
+            json[--at] = (byte) ('0' + Math.abs(rest % 10));
+            rest /= 10;
+        } while (rest != 0);
+        return true;
+    }
+
+    /** Copies and checks ASCII in one pass. */
     private static boolean writeQuoted(String text, ByteSink into) {
-        into.writeByte('"');
-        into.writeUtf8(text);
-        into.writeByte('"');
-        return isPlain(text);
+        int first = into.size() + 1;
+        byte[] json = into.extend(text.length() + 2);
+        json[first - 1] = '"';
+        for (int i = 0; i < text.length(); i++) {
+            char next = text.charAt(i);
+            if (next < ' ' || next > '~' || next == '"' || next == '\\') {
+                into.truncate(first);
+                into.writeUtf8(text);
+                into.writeByte('"');
+                return isPlain(text);
+            }
+            json[first + i] = (byte) next;
+        }
+        json[first + text.length()] = '"';
+        return true;
     }
 
     /** Returns true if Jackson escapes no character of a text. */

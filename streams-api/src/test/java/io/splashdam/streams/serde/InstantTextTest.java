@@ -1,5 +1,6 @@
 package io.splashdam.streams.serde;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -41,6 +42,31 @@ class InstantTextTest {
             }
         }
         expectSame("");
+    }
+
+    @Test
+    void theEndsOfAllMonthsHaveTheSameResults() {
+        for (String year : "0000 0001 1900 1969 2000 2023 2024 2100 9996".split(" ", -1)) {
+            for (int month = 0; month <= 13; month++) {
+                for (int day : new int[] {0, 1, 28, 29, 30, 31, 32}) {
+                    expectSame("%s-%02d-%02dT23:59:59Z".formatted(year, month, day));
+                }
+            }
+        }
+    }
+
+    @Test
+    void noOtherByteHasTheUsualForm() {
+        byte[] usual = "2020-01-10T10:00:00.5Z".getBytes(ISO_8859_1);
+        for (int at = 0; at < usual.length; at++) {
+            for (int other = 0; other < 256; other++) {
+                byte[] text = usual.clone();
+                text[at] = (byte) other;
+                if (other != usual[at] && !(Character.isDigit(usual[at]) && other >= '0' && other <= '9')) {
+                    assertThat(InstantText.parseUsual(text, 0, text.length)).isNull();
+                }
+            }
+        }
     }
 
     @Test

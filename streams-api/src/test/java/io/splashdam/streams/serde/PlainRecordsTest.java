@@ -330,6 +330,35 @@ class PlainRecordsTest {
     }
 
     @Test
+    void equalShortTextsAreOneStringAndSimilarOnesStayApart() throws IOException {
+        record Code(String text) {}
+
+        assertThat(((Code) read(Code.class, "{'text':'A17'}")).text())
+                .isSameAs(((Code) read(Code.class, "{'text': 'A17','x':1}")).text());
+        // These texts fill the table, and differ only in their last characters.
+        for (int length = 0; length <= 26; length++) {
+            for (int i = 0; i < 200; i++) {
+                String text = "a".repeat(length) + i;
+                assertThat(read(Code.class, "{'text':'" + text + "'}")).isEqualTo(new Code(text));
+            }
+        }
+    }
+
+    @Test
+    void theBytesAroundAValueHaveNoEffect() {
+        byte[] json = "7{'x':['a'],'id':'12','isPaid':null,'cents':123456789012}  }"
+                .replace('\'', '"')
+                .getBytes(UTF_8);
+        int length = json.length - 4;
+        for (int cut = 0; cut <= length + 3; cut++) {
+            Object expected = cut >= length && cut < length + 3 ? new Boxes(12, 123456789012L, null, null) : null;
+            assertThat(PlainRecordReader.of(Boxes.class).read(json, 1, cut)).isEqualTo(expected);
+            assertThat(PlainRecordReader.of(Boxes.class).read(Arrays.copyOf(json, 1 + cut), 1, cut))
+                    .isEqualTo(expected);
+        }
+    }
+
+    @Test
     void recordsWithFurtherRulesAreLeftToJackson() {
         record Recursive(Recursive next) {}
 

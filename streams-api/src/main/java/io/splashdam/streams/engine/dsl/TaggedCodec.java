@@ -338,7 +338,7 @@ public final class TaggedCodec implements CodecSerde<Object> {
             return StandardCodecs.STRING.canKeep(value);
         }
         boolean isNumber = value instanceof Long || value instanceof Integer || value instanceof Double;
-        return types.contains(value.getClass()) && (isNumber || plain(value).canKeep(value));
+        return isNumber || (types.contains(value.getClass()) && plain(value).canKeep(value));
     }
 
     @Override
