@@ -29,7 +29,7 @@ final class FieldConversion {
     /** The number of digits that cannot exceed the field if that is an int or a long, and otherwise 0. */
     private final int safeDigits;
 
-    /** Rows often have the same days and constants, and Jackson then converts each of them once. */
+    /** Rows often have the same constants, and Jackson then converts each of them once. */
     private final Map<Object, Object> known = new HashMap<>();
 
     FieldConversion(Field field) {

@@ -71,7 +71,8 @@ public final class PlainObject {
         nestedCount = 0;
         expectedCount = 0;
         hasSpaces = false;
-        return to - from <= MAX_BYTES && afterValue(from, 0) == to;
+        // Flat objects then cause no recursion, which the JIT compiler would inline.
+        return to - from <= MAX_BYTES && (peek(from) == '{' ? afterObject(from, 0) : afterValue(from, 0)) == to;
     }
 
     /** Sets the names that the next objects probably have. They are compared instead of being checked. */

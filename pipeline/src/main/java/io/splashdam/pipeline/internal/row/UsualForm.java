@@ -2,6 +2,7 @@ package io.splashdam.pipeline.internal.row;
 
 import io.splashdam.streams.engine.pipeline.SerdeFormat;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.util.UUID;
 import tools.jackson.core.JacksonException;
@@ -10,10 +11,11 @@ import tools.jackson.core.io.NumberInput;
 import tools.jackson.databind.ObjectReader;
 import tools.jackson.databind.ObjectWriter;
 
-/** Recognizes a value that Jackson would read and write without a change, for the classes whose values rarely repeat. Pure. */
+/** Recognizes a value that Jackson would read and write without a change. Pure. */
 enum UsualForm {
     NONE(Void.class, ""),
     DOUBLE(Double.class, "12.5"),
+    DATE(LocalDate.class, "\"2026-03-01\""),
     INSTANT(Instant.class, "\"2026-03-01T12:00:05.250Z\""),
     LOCAL_TIMESTAMP(LocalDateTime.class, "\"2026-03-01T12:00:05.25\""),
     ID(UUID.class, "\"0f8fad5b-d9cb-469f-a165-70867728950e\"");
@@ -62,6 +64,7 @@ enum UsualForm {
             case DOUBLE ->
                 token == JsonToken.VALUE_NUMBER_FLOAT
                         && (isShortDouble(json, from, to) || isDouble(object.text(field)));
+            case DATE -> isString && SerdeFormat.isWrittenDate(json, from, to);
             case INSTANT -> isString && SerdeFormat.isWrittenInstant(json, from, to);
             case LOCAL_TIMESTAMP -> isString && SerdeFormat.isWrittenLocalDateTime(json, from, to);
             case ID -> isString && isId(json, from, to);

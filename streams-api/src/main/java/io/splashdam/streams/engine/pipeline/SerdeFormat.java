@@ -70,6 +70,11 @@ public final class SerdeFormat {
         return InstantText.isFormattedWithoutZone(text, from, to - from);
     }
 
+    /** Does the same for a {@code LocalDate}. */
+    public static boolean isWrittenDate(byte[] text, int from, int to) {
+        return InstantText.isFormattedDate(text, from, to - from);
+    }
+
     /** Returns the one class that is written as JSON, or null if the serde writes anything else. */
     public @Nullable Class<?> jsonClass() {
         return json == null ? null : json.type();
