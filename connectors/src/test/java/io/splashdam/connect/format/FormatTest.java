@@ -45,8 +45,8 @@ class FormatTest {
         int plainCount = 0;
         for (int round = 0; round < 20_000; round++) {
             CsvLines format = new CsvLines(",\t\\".charAt(random.nextInt(3)), random.nextBoolean() ? "id" : null);
-            List<String> columns =
-                    List.of(round % 7 == 0 ? "å\"" : "a", "id", "note").subList(0, 1 + random.nextInt(3));
+            List<String> columns = List.of(round % 7 == 0 ? "å\"" : "a".repeat(1 + round % 20), "id", "note")
+                    .subList(0, 1 + random.nextInt(3));
             StringBuilder text = new StringBuilder();
             List<String> parts = List.of(
                     ",", ",", "\t", "\\", "\"", "\"", "a", " ", "/", "~", "\u007f", "ø", "日", "'", "=", "17", ".0",

@@ -23,33 +23,49 @@ public final class PlainRows {
     private static final String NULL = "null";
     private static final long NULL_WORD = wordAt(NULL.getBytes(UTF_8), 0);
 
-    /** Marks the result of {@link #copyText} if the text may have other characters than ASCII. */
-    private static final int BEYOND_ASCII = Integer.MIN_VALUE;
-
     private final int keyColumn;
 
-    /** What precedes each value, such as {@code ,"name":}, as words of eight bytes. */
-    private final long[][] prefixes;
-
-    private final int[] prefixBytes;
+    private final Prefix[] prefixes;
 
     /** The most that an object needs besides the texts of its fields, with room for a last whole word. */
     private final int overheadBytes;
 
+    /** Holds what precedes a value, such as {@code ,"name":"}. Its first 16 bytes are written as two numbers. */
+    private static final class Prefix {
+        private final byte[] text;
+        private final int length;
+        private final long low;
+        private final long high;
+
+        Prefix(byte[] text) {
+            this.text = text;
+            this.length = text.length;
+            byte[] padded = Arrays.copyOf(text, 2 * Long.BYTES);
+            this.low = wordAt(padded, 0);
+            this.high = wordAt(padded, Long.BYTES);
+        }
+
+        int writeTo(byte[] json, int at) {
+            if (length > 2 * Long.BYTES) {
+                System.arraycopy(text, 0, json, at, length);
+            } else {
+                LONG.set(json, at, low);
+                LONG.set(json, at + Long.BYTES, high);
+            }
+            return at + length;
+        }
+    }
+
     /** @param keyColumn -1 if the rows have no keys */
     PlainRows(List<String> names, int keyColumn) {
         this.keyColumn = keyColumn;
-        this.prefixes = new long[names.size()][];
-        this.prefixBytes = new int[names.size()];
+        this.prefixes = new Prefix[names.size()];
         int bytes = 2 * Long.BYTES;
         for (int i = 0; i < prefixes.length; i++) {
             var prefix = new StringBuilder(i == 0 ? "{\"" : ",\"");
             JsonStringEncoder.getInstance().quoteAsString(names.get(i), prefix);
-            byte[] text = prefix.append("\":").toString().getBytes(UTF_8);
-            prefixes[i] = new long[Math.ceilDiv(text.length, Long.BYTES)];
-            Arrays.setAll(prefixes[i], word -> wordAt(text, word * Long.BYTES));
-            prefixBytes[i] = text.length;
-            bytes += text.length + NULL.length();
+            prefixes[i] = new Prefix(prefix.append("\":\"").toString().getBytes(UTF_8));
+            bytes += prefixes[i].length + NULL.length();
         }
         this.overheadBytes = bytes;
     }
@@ -79,50 +95,67 @@ public final class PlainRows {
         int length = into.size();
         int keyAt = 0;
         int keyBytes = -1;
-        int flags = 0;
-        int at = from - 1;
-        for (int column = 0; column < prefixes.length; column++) {
-            if (column > 0 && (at == to || text[at] != separator)) {
+        long allBits = 0;
+        long separators = separator * ONES;
+        int at = from;
+        for (int column = 0; ; at++) {
+            int valueAt = prefixes[column].writeTo(json, length);
+            long word = wordAt(text, at);
+            boolean isQuoted = (byte) word == '"' && at < to;
+            long delimiters = separators;
+            if (isQuoted) {
+                word = wordAt(text, ++at);
+                delimiters = '"' * ONES;
+            }
+            if ((byte) word == Formulas.ESCAPE && at < to) {
                 return NOT_PLAIN;
             }
-            long[] prefix = prefixes[column];
-            for (int word = 0; word < prefix.length; word++) {
-                LONG.set(json, length + word * Long.BYTES, prefix[word]);
+            int start = at;
+            long special;
+            while (true) {
+                LONG.set(json, valueAt + at - start, word);
+                allBits |= word;
+                special = specialBits(word, delimiters);
+                if (special != 0 || to - at <= Long.BYTES) {
+                    break;
+                }
+                at += Long.BYTES;
+                word = wordAt(text, at);
             }
-            length += prefixBytes[column];
-            boolean isQuoted = ++at < to && text[at] == '"';
-            int start = isQuoted ? at + 1 : at;
-            int copied = copyText(text, start, to, isQuoted ? '"' : separator, json, length + 1);
-            int end = copied & ~BEYOND_ASCII;
-            flags |= copied;
-            if ((start < end && text[start] == Formulas.ESCAPE) || (isQuoted && (end == to || text[end] != '"'))) {
-                return NOT_PLAIN;
-            }
+            at = Math.min(at + (Long.numberOfTrailingZeros(special) >>> 3), to);
             if (column == keyColumn) {
-                keyAt = length + 1;
-                keyBytes = isQuoted ? end - start : keyBytes(text, start, end);
+                keyAt = valueAt;
+                keyBytes = isQuoted ? at - start : keyBytes(text, start, at);
             }
-            length = finishValue(json, length, end - start, isQuoted);
-            at = isQuoted ? end + 1 : end;
+            length = finishValue(json, valueAt, at - start, isQuoted);
+            if (isQuoted && (at == to || text[at++] != '"')) {
+                return NOT_PLAIN;
+            }
+            if (++column == prefixes.length) {
+                break;
+            } else if (at == to || text[at] != separator) {
+                return NOT_PLAIN;
+            }
         }
         json[length++] = '}';
         int next = isLine ? afterLineEnd(text, at, to) : at == to ? to : NOT_PLAIN;
-        if (next == NOT_PLAIN || (keyColumn >= 0 && keyBytes < 0) || (flags < 0 && !isValid(text, from, at))) {
+        if (next == NOT_PLAIN
+                || (keyColumn >= 0 && keyBytes < 0)
+                || ((allBits & HIGH_BITS) != 0 && !isValid(text, from, at))) {
             return NOT_PLAIN;
         }
         into.add(keyAt, keyBytes, length - into.size());
         return next;
     }
 
-    /** Puts quotes around a text that has been copied, or writes null. Returns the index after the value. */
+    /** Puts a quote after a text that has been copied, or replaces the one before it by null. Returns the index after the value. */
     private static int finishValue(byte[] json, int at, int textBytes, boolean isQuoted) {
         if (textBytes == 0 && !isQuoted) {
-            LONG.set(json, at, NULL_WORD);
-            return at + NULL.length();
+            LONG.set(json, at - 1, NULL_WORD);
+            return at - 1 + NULL.length();
         }
-        json[at] = '"';
-        json[at + textBytes + 1] = '"';
-        return at + textBytes + 2;
+        json[at + textBytes] = '"';
+        return at + textBytes + 1;
     }
 
     private static int afterLineEnd(byte[] text, int at, int to) {
@@ -147,31 +180,12 @@ public final class PlainRows {
         return new String(text, from, to - from, UTF_8).indexOf('\uFFFD') < 0;
     }
 
-    /**
-     * Copies text eight bytes at a time, up to a delimiter or a character that JSON escapes. Returns the index of that character or {@code to},
-     * which may be marked with {@link #BEYOND_ASCII}.
-     */
-    private static int copyText(byte[] text, int from, int to, char delimiter, byte[] json, int jsonAt) {
-        long allBits = 0;
-        int at = from;
-        while (at < to) {
-            long word = wordAt(text, at);
-            LONG.set(json, jsonAt + at - from, word);
-            allBits |= word;
-            // A subtraction sets the high bit of a byte that is too small. It can also set those of later bytes.
-            long special = HIGH_BITS
-                    & ~word
-                    & ((word - ' ' * ONES)
-                            | ((word ^ '"' * ONES) - ONES)
-                            | ((word ^ '\\' * ONES) - ONES)
-                            | ((word ^ delimiter * ONES) - ONES));
-            if (special != 0) {
-                at += Long.numberOfTrailingZeros(special) / Byte.SIZE;
-                break;
-            }
-            at += Long.BYTES;
-        }
-        return Math.min(at, to) | ((allBits & HIGH_BITS) == 0 ? 0 : BEYOND_ASCII);
+    /** Sets the high bit of the first delimiter or character that JSON escapes, and maybe of later bytes. */
+    private static long specialBits(long word, long delimiters) {
+        // A subtraction sets the high bit of a byte that is too small. The quote is 32 if its second bit is flipped.
+        return HIGH_BITS
+                & ~word
+                & (((word ^ 2 * ONES) - 33 * ONES) | ((word ^ '\\' * ONES) - ONES) | ((word ^ delimiters) - ONES));
     }
 
     /** Returns the next eight bytes, with zeros for those after the end. */
