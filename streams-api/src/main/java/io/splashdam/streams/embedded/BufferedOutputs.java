@@ -143,8 +143,17 @@ final class BufferedOutputs implements Outputs {
         }
 
         @Override
-        public void append(int partition, Row serialized, LineHeader.MarkedLines line) {
-            bytes += outputOf(partition).append(serialized, line);
+        public void append(
+                int partition,
+                long timestampMs,
+                byte[] array,
+                int keyAt,
+                int keyBytes,
+                int valueAt,
+                int valueBytes,
+                LineHeader.MarkedLines line) {
+            bytes += outputOf(partition)
+                    .append(timestampMs, array, keyAt, keyBytes, array, valueAt, valueBytes, line.encoded());
         }
 
         private PartitionOutput outputOf(int partition) {

@@ -4,7 +4,6 @@ import io.splashdam.broker.record.BatchBuilder;
 import io.splashdam.state.ByteSink;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.Row;
-import io.splashdam.streams.engine.source.LineHeader;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -19,7 +18,6 @@ import org.jspecify.annotations.Nullable;
 final class PartitionOutput {
 
     private static final int MAX_KEPT_BYTES = 32 << 20;
-    private static final byte[] LINE_KEY = LineHeader.KEY.getBytes(StandardCharsets.UTF_8);
 
     private final OutputCompression compression;
 
@@ -57,28 +55,9 @@ final class PartitionOutput {
     /** Returns by how much {@link #bytes} has grown. */
     long append(Row serialized) {
         encode(serialized.headers());
-        return appendWithHeaders(serialized);
-    }
-
-    /** Does the same for a record whose only header is the present one of some lines. */
-    long append(Row serialized, LineHeader.MarkedLines line) {
-        headers.clear();
-        headers.writeVarlong(1);
-        encodeSized(LINE_KEY);
-        headers.writeVarlong(line.length());
-        headers.write(line.text(), line.start(), line.length());
-        return appendWithHeaders(serialized);
-    }
-
-    private long appendWithHeaders(Row serialized) {
-        long before = bytes();
         Field key = serialized.key();
         Field value = serialized.value();
-        if (!current.builder.hasCapacityFor(key.length(), value.length())) {
-            finishBatch();
-        }
-        records++;
-        current.builder.append(
+        return append(
                 serialized.timestampMs(),
                 key.bytes(),
                 key.at(),
@@ -86,9 +65,36 @@ final class PartitionOutput {
                 value.bytes(),
                 value.at(),
                 value.length(),
-                headers.array(),
-                headers.size());
-        return bytes() - before;
+                headers);
+    }
+
+    /** Does the same for ranges of arrays, and for headers in the format of a batch. */
+    long append(
+            long timestampMs,
+            byte[] key,
+            int keyAt,
+            int keyBytes,
+            byte[] value,
+            int valueAt,
+            int valueBytes,
+            ByteSink encodedHeaders) {
+        if (!current.builder.hasCapacityFor(keyBytes, valueBytes)) {
+            finishBatch();
+        }
+        BatchBuilder builder = current.builder;
+        int before = builder.isEmpty() ? 0 : builder.sizeBytes();
+        records++;
+        builder.append(
+                timestampMs,
+                key,
+                keyAt,
+                keyBytes,
+                value,
+                valueAt,
+                valueBytes,
+                encodedHeaders.array(),
+                encodedHeaders.size());
+        return builder.sizeBytes() - before;
     }
 
     /** Leaves out some offsets, which count as {@link #records}. */

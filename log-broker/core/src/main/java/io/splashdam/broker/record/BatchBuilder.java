@@ -45,6 +45,10 @@ public final class BatchBuilder {
     private byte[] plain = {};
 
     private ByteBuffer buffer = NOTHING;
+
+    /** The array of the buffer, if that begins with it. Writing to it needs fewer checks. */
+    private byte @Nullable [] array;
+
     private int at = BatchView.HEADER_BYTES;
     private int count;
     private long baseTimestamp;
@@ -95,11 +99,15 @@ public final class BatchBuilder {
      * it with a larger one of the same kind. Use only the buffer that {@link #build} returns.
      */
     public void begin(ByteBuffer buffer) {
-        this.buffer = buffer;
-        buffer.clear();
+        writeTo(buffer.clear());
         at = BatchView.HEADER_BYTES;
         count = 0;
         maxTimestamp = Long.MIN_VALUE;
+    }
+
+    private void writeTo(ByteBuffer next) {
+        buffer = next;
+        array = next.hasArray() && next.arrayOffset() == 0 ? next.array() : null;
     }
 
     /** Returns whether the current batch has no records. */
@@ -284,8 +292,8 @@ public final class BatchBuilder {
                 + headerBytes;
         reserve(MAX_RECORD_OVERHEAD_BYTES + bodyBytes);
         putVarint(bodyBytes);
-        buffer.put(at++, (byte) 0);
-        putVarlong(timestampDelta);
+        putByte(0);
+        putVarint(timestampDelta);
         putVarint(count);
         count++;
     }
@@ -326,7 +334,11 @@ public final class BatchBuilder {
     }
 
     private void putBytes(byte[] bytes, int from, int length) {
-        buffer.put(at, bytes, from, length);
+        if (array != null) {
+            System.arraycopy(bytes, from, array, at, length);
+        } else {
+            buffer.put(at, bytes, from, length);
+        }
         at += length;
     }
 
@@ -335,27 +347,21 @@ public final class BatchBuilder {
         at += length;
     }
 
-    private void putVarint(int value) {
-        int rest = Varints.zigZag(value);
-        // Nearly all values fit into one byte.
-        if ((rest & ~0x7F) == 0) {
-            buffer.put(at++, (byte) rest);
-            return;
+    private void putByte(int value) {
+        if (array != null) {
+            array[at++] = (byte) value;
+        } else {
+            buffer.put(at++, (byte) value);
         }
-        while ((rest & ~0x7F) != 0) {
-            buffer.put(at++, (byte) (rest | 0x80));
-            rest >>>= 7;
-        }
-        buffer.put(at++, (byte) rest);
     }
 
-    private void putVarlong(long value) {
+    private void putVarint(long value) {
         long rest = Varints.zigZag(value);
         while ((rest & ~0x7FL) != 0) {
-            buffer.put(at++, (byte) (rest | 0x80));
+            putByte((int) rest | 0x80);
             rest >>>= 7;
         }
-        buffer.put(at++, (byte) rest);
+        putByte((int) rest);
     }
 
     /** Replaces the records in the buffer with their compressed form. */
@@ -377,21 +383,23 @@ public final class BatchBuilder {
         }
         at = BatchView.HEADER_BYTES;
         reserve(into.size());
-        putBytes(ByteBuffer.wrap(into.array()), 0, into.size());
+        putBytes(into.array(), 0, into.size());
     }
 
     private void reserve(int more) {
         long needed = (long) at + more;
-        if (needed <= buffer.capacity()) {
-            return;
+        if (needed > buffer.capacity()) {
+            grow(needed);
         }
+    }
+
+    private void grow(long needed) {
         if (needed > Integer.MAX_VALUE - 8) {
             throw new IllegalArgumentException(
                     "Expected a batch below 2 GiB, but with the next record it would have " + needed + " bytes");
         }
         int capacity = (int) Math.min(Integer.MAX_VALUE - 8, Math.max(needed, buffer.capacity() * 2L));
         ByteBuffer larger = buffer.isDirect() ? ByteBuffer.allocateDirect(capacity) : ByteBuffer.allocate(capacity);
-        larger.put(0, buffer, 0, at);
-        buffer = larger;
+        writeTo(larger.put(0, buffer, 0, at));
     }
 }

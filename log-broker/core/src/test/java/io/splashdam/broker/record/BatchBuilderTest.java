@@ -11,6 +11,18 @@ class BatchBuilderTest {
     private final BatchBuilder builder = new BatchBuilder(1000);
 
     @Test
+    void aSliceOfAnArrayGetsTheSameBatch() {
+        BatchBuilder whole = new BatchBuilder();
+        BatchBuilder slice = new BatchBuilder();
+        whole.begin(ByteBuffer.allocate(200));
+        slice.begin(ByteBuffer.allocate(300).slice(100, 200));
+        whole.append(1, new byte[] {2}, new byte[] {3});
+        slice.append(1, new byte[] {2}, new byte[] {3});
+
+        assertThat(slice.build()).isEqualTo(whole.build());
+    }
+
+    @Test
     void aBatchDoesNotExceedItsLimit() {
         builder.begin(ByteBuffer.allocate(1000));
         while (builder.hasCapacityFor(10, 100)) {

@@ -182,18 +182,21 @@ final class SourceTransaction implements RunOutput {
         run = null;
         int partitions = output.partitionCount();
         boolean isBounded = isBounded();
+        int withoutKey = partition(sourcePartition, null, partitions);
         long headerBytes = 0;
         for (int i = 0; i < lines.count(); i++) {
-            int partition = partitions == 1 ? 0 : partition(sourcePartition, lines.copyOfKey(i), partitions);
-            row.wrap(bytes, lines.keyAt(i), lines.keyBytes(i), lines.valueAt(i), lines.valueBytes(i), nowMs);
+            int keyAt = lines.keyAt(i);
+            int keyBytes = lines.keyBytes(i);
+            int partition = keyBytes < 0 ? withoutKey : LogClient.partitionOf(bytes, keyAt, keyBytes, partitions);
             LineHeader.MarkedLines line = lines.line(i);
             headerBytes += LineHeader.KEY.length() + line.length();
             if (snapshots.header(partition, isBounded) instanceof Header snapshotName) {
+                row.wrap(bytes, keyAt, keyBytes, lines.valueAt(i), lines.valueBytes(i), nowMs);
                 row.setHeaders(List.of(snapshotName, line.header()));
                 output.append(partition, row);
                 snapshots.onNamed(partition);
             } else {
-                output.append(partition, row, line);
+                output.append(partition, nowMs, bytes, keyAt, keyBytes, lines.valueAt(i), lines.valueBytes(i), line);
             }
         }
         addPending(lines.recordBytes() + headerBytes + (lines.count() - 1L) * RECORD_OVERHEAD_BYTES);

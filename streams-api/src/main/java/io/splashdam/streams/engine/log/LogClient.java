@@ -54,7 +54,12 @@ public interface LogClient extends LogConnection {
 
     /** Returns the partition to which Kafka's default partitioner and the engine write a key. */
     static int partitionOf(byte[] key, int partitions) {
-        return PartitionHash.partition(key, 0, key.length, partitions);
+        return partitionOf(key, 0, key.length, partitions);
+    }
+
+    /** Does the same for a key that is a part of an array. */
+    static int partitionOf(byte[] bytes, int keyAt, int keyBytes, int partitions) {
+        return PartitionHash.partition(bytes, keyAt, keyBytes, partitions);
     }
 
     /** Returns true if instances of an application are known to run, with any exchange. */

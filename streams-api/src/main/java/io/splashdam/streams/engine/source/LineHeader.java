@@ -2,6 +2,7 @@ package io.splashdam.streams.engine.source;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.splashdam.state.ByteSink;
 import java.util.Arrays;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -83,22 +84,21 @@ public final class LineHeader {
         /** The radix of the number in a mark. */
         public static final int RADIX = Character.MAX_RADIX;
 
-        /** The number of decimal digits of the largest long. */
-        private static final int MAX_DIGITS = 19;
+        private final String markStart;
+        private final String file;
 
-        private static final byte[] DIGITS = "0123456789abcdefghijklmnopqrstuvwxyz".getBytes(UTF_8);
+        /** Holds the present header as the only one of a record, in the format of a batch. */
+        private final ByteSink encoded = new ByteSink(64);
 
-        private final byte[] markStart;
-        private final byte[] file;
-        private final byte[] text;
-
-        // The present value is the end of the text.
-        private int start;
+        // These are positions in that array.
+        private int valueAt;
+        private int markAt;
+        private int lineAt;
         private int markEnd;
         private long presentMark = Long.MIN_VALUE;
         private long presentLine;
 
-        /** @param markStart precedes the number in each mark */
+        /** @param markStart precedes the number in each mark, and consists of ASCII */
         public MarkedLines(String markStart, String file) {
             this(markStart, file, "");
         }
@@ -109,9 +109,8 @@ public final class LineHeader {
         }
 
         private MarkedLines(String markStart, String file, String beforeNumber) {
-            this.markStart = markStart.getBytes(UTF_8);
-            this.file = (MARK_END + file + ':' + beforeNumber).getBytes(UTF_8);
-            this.text = new byte[this.markStart.length + this.file.length + 2 * MAX_DIGITS];
+            this.markStart = markStart;
+            this.file = MARK_END + file + ':' + beforeNumber;
         }
 
         /** Returns the same as {@link LineHeader#of}. No number may be negative. */
@@ -121,57 +120,56 @@ public final class LineHeader {
 
         /** Sets the present value. Those of consecutive lines usually differ only in two digits. */
         public MarkedLines moveTo(long markNumber, long line) {
-            if (markNumber == presentMark + 1 && line == presentLine + 1 && markNumber % RADIX != 0 && line % 10 != 0) {
-                text[markEnd - 1] = DIGITS[(int) (markNumber % RADIX)];
-                text[text.length - 1]++;
-            } else {
-                markEnd = prepend(file, prependLine(line));
-                start = prepend(markStart, prependMark(markNumber, markEnd));
+            boolean isNext = markNumber == presentMark + 1 && line == presentLine + 1;
+            if (!isNext || !increment(markAt, markEnd, 'z') || !increment(lineAt, encoded.size(), '9')) {
+                encode(Long.toString(markNumber, RADIX), Long.toString(line));
             }
             presentMark = markNumber;
             presentLine = line;
             return this;
         }
 
+        /** Returns false if the number needs another digit. */
+        private boolean increment(int from, int to, char largest) {
+            byte[] text = encoded.array();
+            int at = to - 1;
+            while (text[at] == largest) {
+                if (at == from) {
+                    return false;
+                }
+                text[at--] = '0';
+            }
+            text[at] = (byte) (text[at] == '9' ? 'a' : text[at] + 1);
+            return true;
+        }
+
+        private void encode(String mark, String line) {
+            byte[] value = (markStart + mark + file + line).getBytes(UTF_8);
+            encoded.clear();
+            encoded.writeVarlong(1);
+            encoded.writeVarlong(KEY.length());
+            encoded.writeUtf8(KEY);
+            encoded.writeVarlong(value.length);
+            valueAt = encoded.size();
+            encoded.write(value, 0, value.length);
+            markAt = valueAt + markStart.length();
+            markEnd = markAt + mark.length();
+            lineAt = encoded.size() - line.length();
+        }
+
         /** Returns a header with the present value. */
         public Header header() {
-            return new RecordHeader(KEY, Arrays.copyOfRange(text, start, text.length));
+            return new RecordHeader(KEY, Arrays.copyOfRange(encoded.array(), valueAt, encoded.size()));
         }
 
-        /** Returns the array in which the present value begins at {@link #start}, and extends to the end. */
-        public byte[] text() {
-            return text;
-        }
-
-        public int start() {
-            return start;
+        /** Returns the headers of a record that has only the present one, with their number. The caller must not change them. */
+        public ByteSink encoded() {
+            return encoded;
         }
 
         /** Returns the size of the present value. */
         public int length() {
-            return text.length - start;
-        }
-
-        /** Each radix has its own loop, because dividing by a variable takes several times as long. */
-        private int prependLine(long line) {
-            int at = text.length;
-            for (long rest = line; rest > 0 || at == text.length; rest /= 10) {
-                text[--at] = DIGITS[(int) (rest % 10)];
-            }
-            return at;
-        }
-
-        private int prependMark(long number, int end) {
-            int at = end;
-            for (long rest = number; rest > 0 || at == end; rest /= RADIX) {
-                text[--at] = DIGITS[(int) (rest % RADIX)];
-            }
-            return at;
-        }
-
-        private int prepend(byte[] bytes, int end) {
-            System.arraycopy(bytes, 0, text, end - bytes.length, bytes.length);
-            return end - bytes.length;
+            return encoded.size() - valueAt;
         }
     }
 

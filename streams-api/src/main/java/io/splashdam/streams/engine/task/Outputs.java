@@ -40,10 +40,19 @@ public interface Outputs {
 
     /** Writes records to one topic. They are copied, and written with the next commit. */
     interface TopicOutput extends SinkTarget {
-        /** Copies a record whose only header is the present one of some lines. The headers of the row are replaced. */
-        default void append(int partition, Row serialized, LineHeader.MarkedLines line) {
-            serialized.setHeaders(List.of(line.header()));
-            append(partition, serialized);
+        /** Copies a record whose key and value are parts of one array, and whose only header is the present one of some lines. */
+        default void append(
+                int partition,
+                long timestampMs,
+                byte[] bytes,
+                int keyAt,
+                int keyBytes,
+                int valueAt,
+                int valueBytes,
+                LineHeader.MarkedLines line) {
+            Row row = Row.reusable().wrap(bytes, keyAt, keyBytes, valueAt, valueBytes, timestampMs);
+            row.setHeaders(List.of(line.header()));
+            append(partition, row);
         }
 
         /** Returns true if records pass a network as they are, so that the blocks of an exchange should be compressed. */
