@@ -49,6 +49,10 @@ record Failure(
     static final String REPLAY = "splashdam.replay.";
 
     static final String TO = REPLAY + "to";
+
+    /** Names the replay topic, as {@code NAME/ID}, of the application that could not read a record. A reset changes the id. */
+    static final String READER = REPLAY + "reader";
+
     private static final String OBSTACLE = REPLAY + "obstacle";
     private static final Set<String> OF_REPLAYS = Set.of(STEP, TO, OBSTACLE);
     private static final Pattern APPLICATION =
@@ -119,7 +123,9 @@ record Failure(
     /** Returns the headers without those that the failure has added. */
     static List<RecordHeader> withoutOwn(List<RecordHeader> headers) {
         return headers.stream()
-                .filter(header -> !isErrorHeader(header) && !header.key().startsWith(RETRY))
+                .filter(header -> !isErrorHeader(header)
+                        && !header.key().startsWith(RETRY)
+                        && !header.key().equals(READER))
                 .toList();
     }
 

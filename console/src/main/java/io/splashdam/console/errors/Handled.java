@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param count the letters that are no longer open
  * @param written the replayed records. Letters with the same original record count once
- * @param unverified the letters that stay open because their original records no longer exist
+ * @param unverified the letters that stay open because their original records no longer exist, or may have been processed since
  * @param refused the numbers of other letters that stay open, by reason
  * @param next where the next request continues, or null
  */

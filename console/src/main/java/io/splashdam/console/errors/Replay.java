@@ -8,6 +8,7 @@ import io.splashdam.console.messages.NewRecord;
 import io.splashdam.console.read.Readers;
 import io.splashdam.console.read.TopicReader;
 import io.splashdam.console.read.Topics;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -30,7 +31,7 @@ abstract class Replay {
     private final TopicReader letters;
     private final Set<Letter.Origin> written = new HashSet<>();
     private final Map<String, Integer> refused = new TreeMap<>();
-    private int unverified;
+    private final List<Letter> unverified = new ArrayList<>();
     private long bytes;
     private @Nullable Position next;
 
@@ -73,7 +74,9 @@ abstract class Replay {
     }
 
     Handled result(int count) {
-        return new Handled(count, written.size(), unverified, refused, next);
+        // A newer letter may have replayed the same record.
+        unverified.removeIf(this::covers);
+        return new Handled(count, written.size(), unverified.size(), refused, next);
     }
 
     private @Nullable NewRecord recordOf(Letter letter) {
@@ -92,8 +95,8 @@ abstract class Replay {
     }
 
     @Nullable
-    NewRecord leaveUnverified() {
-        unverified++;
+    NewRecord leaveUnverified(Letter letter) {
+        unverified.add(letter);
         return null;
     }
 

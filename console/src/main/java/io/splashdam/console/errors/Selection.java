@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param next where the previous request has stopped
  * @param letter selects a single letter instead of those below {@code ends}
  * @param value replaces the value of that letter
- * @param unverified whether to replay letters whose original records no longer exist
+ * @param unverified whether to replay letters whose original records no longer exist, or may have been processed since
  */
 record Selection(
         UUID topicId,

@@ -1,5 +1,7 @@
 package io.splashdam.console.errors;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.splashdam.broker.cluster.TopicImage;
 import io.splashdam.broker.migration.RenamedHeaders;
 import io.splashdam.broker.quota.QuotaType;
@@ -12,7 +14,10 @@ import io.splashdam.console.read.Outcome;
 import io.splashdam.console.read.TopicReader;
 import io.splashdam.console.read.Topics;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,6 +27,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class TopicReplay extends Replay {
     private final TopicReader originals;
+
+    /** By the value of {@link Failure#READER}. */
+    private final Map<String, Boolean> isPresent = new HashMap<>();
 
     /** @param rows null unless the record is a block */
     private record Original(
@@ -49,8 +57,8 @@ final class TopicReplay extends Replay {
             return refuse("The transaction of the original message was aborted or is still open.");
         }
         NewRecord original = found == null ? null : found.record();
-        if (original == null && !Boolean.TRUE.equals(selection.unverified())) {
-            return leaveUnverified();
+        if ((original == null || isOfResetReader(dead)) && !Boolean.TRUE.equals(selection.unverified())) {
+            return leaveUnverified(letter);
         }
         if (original == null ? dead.key() == null && dead.value() == null : !hasSameContent(dead, original)) {
             return refuse(
@@ -72,6 +80,21 @@ final class TopicReplay extends Replay {
     /** A recalculation creates a topic again. An equal record at the same offset may then have been written to the target. */
     private boolean isOfEarlierTopic(Letter letter) {
         return letter.originalTopicId() != null && !target.id().equals(letter.originalTopicId());
+    }
+
+    /** After a reset, a recalculation or a rollback, the application may have read the record again, and succeeded. */
+    private boolean isOfResetReader(NewRecord dead) {
+        // A record that has failed before has several sets of headers, of which the last one applies.
+        return dead.headers().reversed().stream()
+                .takeWhile(header -> !Failure.isErrorHeader(header))
+                .filter(header -> header.key().equals(Failure.READER))
+                .flatMap(header -> Stream.ofNullable(header.value()))
+                .anyMatch(value -> !isPresent.computeIfAbsent(new String(value, UTF_8), this::exists));
+    }
+
+    private boolean exists(String address) {
+        TopicImage topic = topics.find(address.split("/", 2)[0]);
+        return topic != null && address.equals(topic.name() + "/" + topic.id());
     }
 
     private boolean isReplaced(Letter letter, NewRecord dead) {

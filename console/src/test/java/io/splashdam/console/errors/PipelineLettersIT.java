@@ -49,6 +49,7 @@ import java.util.function.Supplier;
 import java.util.zip.CRC32C;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.common.serialization.Serdes;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Tag;
@@ -294,6 +295,45 @@ class PipelineLettersIT {
             assertThat(whileStopped(program, log, pipeline -> pipeline.rollback(savepoint)))
                     .contains("2 dead letters of sinks have undone results");
             ErrorsIT.select(api, 0);
+        } finally {
+            server.stop(0);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aRecalculationDoesNotLetAnUnreadableRecordCountTwice(boolean isReadable) throws Exception {
+        List<String> received = new CopyOnWriteArrayList<>();
+        HttpServer server = refusingRefunds(received);
+        Serde<String> amounts = Serdes.serdeFrom(new StringSerializer(), (_, bytes) -> {
+            String amount = new String(bytes, UTF_8);
+            return isCorrected ? amount : String.valueOf(Long.parseLong(amount));
+        });
+        // The recalculation keeps the dead letters, because the sink shares their topic.
+        PipelineBuilder program = withHook(Pipeline.builder("shop"), server)
+                .topic("orders", 1)
+                .application(
+                        "amounts",
+                        builder -> builder.stream("orders", Consumed.with(Serdes.String(), amounts))
+                                .to("amounts"))
+                .set("deserialization.exception.handler", "continue")
+                .set("errors.dead.letter.queue.topic.name", LETTERS)
+                .set("state.dir", temp.resolve("state"));
+        try (Splashdam log = Splashdam.inMemory()) {
+            var api = new Api(log.console(0));
+            run(program, log);
+            try (var writer = TopicWriter.of(log, "orders", Serdes.String(), Serdes.String())) {
+                writer.write("a", "1.5");
+            }
+            run(program, log);
+            isCorrected = isReadable;
+            whileStopped(program, log, pipeline -> pipeline.recalculate(new RecalculateOptions().all()));
+            run(program, log);
+
+            JsonNode done = api.post("errors/" + LETTERS + "/replay", ErrorsIT.select(api, isReadable ? 1 : 2))
+                    .json();
+            assertThat(done.get("written").asInt()).isEqualTo(isReadable ? 0 : 1);
+            assertThat(done.get("unverified").asInt()).isEqualTo(isReadable ? 1 : 0);
         } finally {
             server.stop(0);
         }

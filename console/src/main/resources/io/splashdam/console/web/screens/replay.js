@@ -63,7 +63,7 @@ function Consequences({ topic, unverified, groups, hiddenGroups, compacted }) {
   const readers = [...groups.slice(0, MAX_READERS), ...others ? [count(others, 'other group')] : []]
   return html`
     <p>Each record is appended once to its original partition of <b>${topic}</b>, with its key and headers.
-      ${unverified ? ' It gets the current time.' : ' It keeps its timestamp, so a window that has closed drops it as late.'}</p>
+      ${unverified ? ' If its original has been deleted, it gets the current time.' : ' It keeps its timestamp, so a window that has closed drops it as late.'}</p>
     <p class="notice ${readers.length > 1 ? 'slow' : ''}">
       ${readers.length ? html`All readers of ${topic} receive it again: <b>${readers.join(', ')}</b>.`
         : `No group is known to read ${topic}.`}
@@ -71,7 +71,7 @@ function Consequences({ topic, unverified, groups, hiddenGroups, compacted }) {
     <p>The whole topology processes it again. Operators and branches that had succeeded with it repeat their results.</p>
     ${compacted && html`<p class="notice slow">The topic is compacted, so the record replaces any newer value of its key.</p>`}
     ${unverified && html`<p class="notice slow">
-      After a retry or a join, a dead letter may hold an intermediate result. Make sure that these records are valid input for ${topic}.
+      After a retry or a join, a dead letter may hold an intermediate result. Make sure that these records are valid input for ${topic}, and that their results are missing.
     </p>`}`
 }
 
@@ -84,7 +84,7 @@ export function Result({ request, totals: { count: handled, written, unverified 
     ${handled === 0 && !hasRest && html`<p>These dead letters had already been replayed or dismissed.</p>`}
     ${reasons.map(([reason, times]) => html`<p><b>${number(times)} not replayed.</b> ${reason}</p>`)}
     ${unverified > 0 && html`<p>
-      <b>${number(unverified)} not replayed.</b> The original messages have been deleted, so they cannot be compared.${' '}
+      <b>${number(unverified)} not replayed.</b> The original messages have been deleted, or a recalculation, reset or rollback may have processed them.${' '}
       <${Action} onClick=${() => onRequest({ ...request, unverified })}>Replay anyway…<//>
     </p>`}
   </div>`

@@ -53,7 +53,10 @@ final class LetterActions {
     @Option(names = "--error", paramLabel = "ID", description = "Select only the letters with this error of --list.")
     private String error = "";
 
-    @Option(names = "--unverified", description = "Also replay letters whose original records have been deleted.")
+    @Option(
+            names = "--unverified",
+            description =
+                    "Also replay letters whose original records have been deleted, or may have been processed since.")
     private boolean isUnverified;
 
     @Option(names = "--execute", description = "Replay or dismiss the letters. Without it, they are only shown.")
@@ -207,7 +210,8 @@ final class LetterActions {
                         .forEach(each ->
                                 refused.merge(each.getKey(), each.getValue().asLong(), Long::sum));
                 refused.merge(
-                        "The original records have been deleted; add --unverified.",
+                        "The original records have been deleted, or a recalculation, reset or rollback may have processed them."
+                                + " If their results are missing, add --unverified.",
                         done.path("unverified").asLong(),
                         Long::sum);
                 String line = Words.count(handled, "dead letter") + " done";

@@ -102,7 +102,7 @@ final class LetterWriter {
         LetterPath path = LetterPath.of(stage, origin.source(), step);
         ProducerRecord<byte[], byte[]> letter = describe(original, in);
         if (belongsInItsTopic(path, origin)) {
-            return letter;
+            return withReader(letter);
         }
         if (path.hasUpdates() || in.oldValue() != null) {
             return withObstacle(letter, UPDATE);
@@ -121,6 +121,16 @@ final class LetterWriter {
                 && path.nodes().getFirst() instanceof SourceNode source
                 && source.asDeclared().topics().stream().noneMatch(topology::isRepartition)
                 && (path.nodes().size() == 1 || stage.isReadAsTable(source));
+    }
+
+    /** Lets the console notice that the application has been reset since, and may have processed the record. */
+    private ProducerRecord<byte[], byte[]> withReader(ProducerRecord<byte[], byte[]> letter) {
+        String id = Objects.requireNonNull(environment.replayTopicId()).apply(letter.topic());
+        if (!id.isEmpty()) {
+            String address = environment.applicationId() + LetterHeaders.TOPIC_SUFFIX + "/" + id;
+            letter.headers().add(LetterHeaders.READER, address.getBytes(UTF_8));
+        }
+        return letter;
     }
 
     private ProducerRecord<byte[], byte[]> enteringAtSource(
