@@ -7,6 +7,7 @@ import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.state.rocksdb.RocksBackend;
 import io.splashdam.state.rocksdb.RocksMemory;
 import io.splashdam.streams.embedded.Embedded;
+import io.splashdam.streams.engine.app.InstanceContext;
 import io.splashdam.streams.engine.log.CompactedTopic;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.OutputTransaction;
@@ -22,8 +23,10 @@ import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -38,6 +41,7 @@ class MissedTombstonesIT {
     private static final long HOUR_MS = 3_600_000;
 
     private final Map<String, String> ofRows = new HashMap<>(Map.of("delete.retention.ms", "0"));
+    private final AtomicLong skippedMs = new AtomicLong();
     private Rig rig;
 
     @BeforeEach
@@ -77,6 +81,56 @@ class MissedTombstonesIT {
     void aShortStopIsNoLossIfTheUnreadRecordsAreOfOldEvents() throws Exception {
         ofRows.put("delete.retention.ms", String.valueOf(24 * HOUR_MS));
         run(MissedTombstonesIT::withOtherKeys);
+        writeWithGap(1);
+
+        run(MissedTombstonesIT::withOtherKeys);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, false", "25, true"})
+    void aPauseIsCheckedLikeAStop(long hours, boolean fails) throws Exception {
+        ofRows.put("delete.retention.ms", String.valueOf(24 * HOUR_MS));
+        try (KafkaStreams app = start(MissedTombstonesIT::withOtherKeys)) {
+            pauseBeforeGap(app, hours);
+
+            if (fails) {
+                assertThat(Rig.failureOf(app)).hasMessageContaining("may keep deleted rows");
+                assertThat(log().latestCommittedOffsets("app")).containsEntry(new TopicPartition("rows", 0), 1L);
+            } else {
+                Rig.catchUp(app);
+            }
+        }
+    }
+
+    @Test
+    void aTableIsComparedAfterALongPause() throws Exception {
+        try (KafkaStreams app = start(builder -> builder.table("rows", Materialized.as("all")))) {
+            pauseBeforeGap(app, 25);
+            Rig.catchUp(app);
+
+            assertThat(CompactedTopic.read(log(), "app-store-definitions"))
+                    .containsEntry("@fill/all/COMPARE/0", "next=done");
+        }
+    }
+
+    private void pauseBeforeGap(KafkaStreams app, long hours) throws InterruptedException {
+        Rig.catchUp(app);
+        app.pause();
+        writeWithGap(1);
+        skippedMs.set(hours * HOUR_MS);
+        app.resume();
+    }
+
+    @Test
+    void aQuickRestartIsNoLossIfTombstonesAreKeptForMinutes() throws Exception {
+        ofRows.put("delete.retention.ms", "300000");
+        try (KafkaStreams app = start(MissedTombstonesIT::withOtherKeys)) {
+            Rig.catchUp(app);
+            // A running thread would take the jump for a stall, and record the time itself.
+            app.pause();
+            skippedMs.set(400_000);
+            Rig.catchUp(app);
+        }
         writeWithGap(1);
 
         run(MissedTombstonesIT::withOtherKeys);
@@ -148,13 +202,40 @@ class MissedTombstonesIT {
         return Embedded.on(rig.splashdam).unwrap(LogClient.class);
     }
 
-    private void run(Consumer<StreamsBuilder> topology, Object... more) throws InterruptedException {
-        var builder = new StreamsBuilder();
-        topology.accept(builder);
-        try (var app = new KafkaStreams(builder.build(), new StreamsConfig(rig.settings(more)), likeKafka(log()))) {
-            app.start();
+    private void run(Consumer<StreamsBuilder> topology, Object... more) throws Exception {
+        try (KafkaStreams app = start(topology, more)) {
             Rig.catchUp(app);
         }
+    }
+
+    /** No public constructor takes both a log and a clock. */
+    private KafkaStreams start(Consumer<StreamsBuilder> topology, Object... more) throws Exception {
+        var builder = new StreamsBuilder();
+        topology.accept(builder);
+        var usual = InstanceContext.on(likeKafka(log()), new AppSettings(new StreamsConfig(rig.settings(more))));
+        var context = new InstanceContext(
+                usual.settings(),
+                usual.logClient(),
+                usual.clients(),
+                usual.ids(),
+                usual.metrics(),
+                () -> Instant.now().plusMillis(skippedMs.get()),
+                usual.waitsForCluster(),
+                usual.chosenExchange(),
+                usual.pipeline(),
+                usual.supervision(),
+                usual.replayTimes(),
+                usual.applicationClock());
+        var constructor = KafkaStreams.class.getDeclaredConstructor(Topology.class, InstanceContext.class);
+        constructor.setAccessible(true);
+        KafkaStreams app = constructor.newInstance(builder.build(), context);
+        try {
+            app.start();
+        } catch (RuntimeException e) {
+            app.close();
+            throw e;
+        }
+        return app;
     }
 
     private LogClient likeKafka(LogClient log) {

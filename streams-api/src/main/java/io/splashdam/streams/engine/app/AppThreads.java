@@ -2,7 +2,6 @@ package io.splashdam.streams.engine.app;
 
 import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.engine.changes.ChangeCheck;
-import io.splashdam.streams.engine.changes.MissedTombstones;
 import io.splashdam.streams.engine.group.Instances;
 import io.splashdam.streams.engine.localstate.AppStores;
 import io.splashdam.streams.engine.localstate.KeptTotals;
@@ -75,6 +74,7 @@ public final class AppThreads {
     private volatile @Nullable GroupLayout layout;
     private volatile @Nullable Members members;
     private volatile @Nullable TopicWatch topicWatch;
+    private volatile @Nullable TombstoneWatch tombstoneWatch;
     private @Nullable StandbyUpdateListener standbyListener;
     private volatile @Nullable Election election;
     private Runnable endPresence = () -> {};
@@ -159,16 +159,9 @@ public final class AppThreads {
         TopicWatch watch = new TopicWatch(planning, context, start.separate(), this::usePlan);
         topicWatch = watch;
         changes.onTopicsCreated(context.clock().millis());
-        Map<Integer, Integer> taskCounts = watch.plan().tasks().partitions();
-        var tombstones = new MissedTombstones(
-                config.applicationId(),
-                topology,
-                logClient,
-                id -> taskCounts.getOrDefault(id, 0),
-                onMissedTombstones(),
-                context.clock().millis());
-        openStores.setFills(tombstones.addComparisons(changes.fills()));
-        watch.setRareTask(tombstones::recordReadTimes);
+        var tombstones = new TombstoneWatch(context, watch, openStores, changes.fills());
+        tombstones.start();
+        tombstoneWatch = tombstones;
         if (isInGroup) {
             Members sharing = new Members(watch, context, opened, openStores, server, gate.version());
             members = sharing;
@@ -186,15 +179,6 @@ public final class AppThreads {
         if (!isInGroup && election == null) {
             endPresence = logClient.showPresence(config.applicationId());
         }
-    }
-
-    private MissedTombstones.OnLoss onMissedTombstones() {
-        if (context.pipeline().get() != null) {
-            return MissedTombstones.OnLoss.LEAVE_TO_PIPELINE;
-        }
-        return config.text("state.changes").equals("warn")
-                ? MissedTombstones.OnLoss.WARN
-                : MissedTombstones.OnLoss.FAIL;
     }
 
     /** Implements {@link Lifecycle#check}. Must be called after {@link #open}, instead of {@link #prepare}. */
@@ -416,6 +400,11 @@ public final class AppThreads {
     /** See {@link TopicWatch#onMisplaced}. Thread-safe. */
     void onMisplaced(String source) {
         Objects.requireNonNull(topicWatch).onMisplaced(source);
+    }
+
+    /** See {@link TombstoneWatch#checkAgain}. Thread-safe. */
+    boolean checkTombstones() {
+        return Objects.requireNonNull(tombstoneWatch).checkAgain();
     }
 
     /** Looks for new partitions and topics now, and returns the topology that reads them. Thread-safe. */

@@ -47,6 +47,11 @@ final class ThreadEvents implements ThreadListener {
     }
 
     @Override
+    public boolean checkAfterPause() {
+        return app.started().checkTombstones();
+    }
+
+    @Override
     public void onMisplaced(MisplacedKey found) {
         app.started().onMisplaced(found.source());
     }

@@ -31,7 +31,7 @@ import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -49,8 +49,6 @@ final class TopicWatch implements AutoCloseable {
 
     /** The time between two checks while a topic is missing, and the shortest time between two requested checks. */
     private static final long SHORT_INTERVAL_MS = 500;
-
-    private static final long RARE_INTERVAL_MS = 600_000;
 
     private final Planning planning;
     private final AppSettings config;
@@ -80,8 +78,8 @@ final class TopicWatch implements AutoCloseable {
 
     private Neighbors plannedNeighbors = Neighbors.NONE;
     private volatile boolean isRequested;
-    private LongConsumer rareTask = _ -> {};
-    private long rareTaskMs;
+    private LongSupplier rareTask = () -> Long.MAX_VALUE;
+    private long rareTaskDueMs = Long.MAX_VALUE;
     private final CountDownLatch closed = new CountDownLatch(1);
 
     /**
@@ -143,10 +141,10 @@ final class TopicWatch implements AutoCloseable {
         thread.setDaemon(true);
     }
 
-    /** Lets a check also run a task every ten minutes. The task gets the time, and is repeated after a failure. */
-    synchronized void setRareTask(LongConsumer task) {
+    /** Lets the checks also run a task, which returns the time at which it is due again. It is repeated after a failure. */
+    synchronized void setRareTask(LongSupplier task, long dueMs) {
         rareTask = task;
-        rareTaskMs = clock.millis();
+        rareTaskDueMs = dueMs;
     }
 
     void start() {
@@ -233,9 +231,8 @@ final class TopicWatch implements AutoCloseable {
         }
         try {
             replan();
-            if (clock.millis() - rareTaskMs >= RARE_INTERVAL_MS) {
-                rareTask.accept(clock.millis());
-                rareTaskMs = clock.millis();
+            if (clock.millis() >= rareTaskDueMs) {
+                rareTaskDueMs = rareTask.getAsLong();
             }
         } catch (StartFailure e) {
             failure = e;

@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Finds the inputs whose unread tombstones brokers of Apache Kafka may have removed (docs/internals/design/retention.md). The tasks
- * compare a table with its topic, and otherwise the start fails. A removed record leaves a gap in the offsets. So do updates
+ * compare a table with its topic, and otherwise the application fails. A removed record leaves a gap in the offsets. So do updates
  * and transactions, which only the comparison can tell apart. It keeps no state.
  *
  * <pre>
@@ -40,6 +40,11 @@ public record MissedTombstones(
         IntUnaryOperator taskCount,
         OnLoss onLoss,
         long nowMs) {
+    /** The shortest time between two calls of {@link #recordReadTimes}. */
+    public static final long MIN_RECORD_INTERVAL_MS = 10_000;
+
+    private static final long MAX_RECORD_INTERVAL_MS = 600_000;
+
     private static final Logger log = LoggerFactory.getLogger(MissedTombstones.class);
 
     /** Says what follows from a gap in an input that cannot be compared. */
@@ -68,19 +73,26 @@ public record MissedTombstones(
         }
     }
 
-    /** Called regularly while the application runs, so that the next start knows how long it has been stopped. */
-    public void recordReadTimes(long laterMs) {
+    /** Called while the application runs, so that the next start knows how long it has been stopped. Returns the time of the next call. */
+    public long recordReadTimes() {
         List<String> compacted = compactedInputs();
         if (!compacted.isEmpty()) {
-            var _ = readTimes(compacted, logClient.latestCommittedOffsets(applicationId), laterMs);
+            var _ = readTimes(compacted, logClient.latestCommittedOffsets(applicationId));
         }
+
+        // The recorded time is up to two intervals old, which must not look like a long stop.
+        long keptMs = compacted.stream()
+                .mapToLong(topic -> logClient.tombstoneRetentionMs(topic, nowMs))
+                .min()
+                .orElse(Long.MAX_VALUE);
+        return nowMs + Math.clamp(keptMs / 4, MIN_RECORD_INTERVAL_MS, MAX_RECORD_INTERVAL_MS);
     }
 
     /** The jar that replaces Kafka Streams only warns, so it needs no record. */
-    private Map<String, Long> readTimes(List<String> topics, Map<TopicPartition, Long> offsets, long timeMs) {
+    private Map<String, Long> readTimes(List<String> topics, Map<TopicPartition, Long> offsets) {
         return Profile.isKafkaStreams()
                 ? Map.of()
-                : new ReadTimes(logClient, applicationId).advance(topics, offsets, timeMs);
+                : new ReadTimes(logClient, applicationId).advance(topics, offsets, nowMs);
     }
 
     /** Returns the inputs that can lose unread tombstones. Our brokers keep these. */
@@ -102,7 +114,7 @@ public record MissedTombstones(
 
     private Fills addComparisons(Fills fills, List<String> compacted) {
         Map<TopicPartition, Long> offsets = logClient.latestCommittedOffsets(applicationId);
-        Map<String, Long> readMs = readTimes(compacted, offsets, nowMs);
+        Map<String, Long> readMs = readTimes(compacted, offsets);
         var gaps = new TombstoneGaps(logClient, nowMs);
         List<Fills.Fill> comparisons = new ArrayList<>();
         Map<String, StoreDefinition> added = new LinkedHashMap<>();

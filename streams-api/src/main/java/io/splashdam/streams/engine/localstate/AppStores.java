@@ -191,7 +191,7 @@ public final class AppStores implements StoreOpener {
         return databases.changelog(task, store);
     }
 
-    /** Must be called before the threads are created. */
+    /** Applies to the engines that are created afterwards. */
     public void setFills(Fills recorded) {
         fills = recorded;
     }

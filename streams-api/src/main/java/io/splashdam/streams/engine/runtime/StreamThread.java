@@ -49,6 +49,9 @@ public final class StreamThread {
     /** The number of further delays of a thread that fails while it is held, for example in a stored call of {@code mapAsync}. */
     private static final int MAX_HELD_DELAYS = 50;
 
+    /** The shortest pause or stall after which the inputs are checked, which takes several requests. */
+    private static final long MIN_CHECKED_PAUSE_MS = 60_000;
+
     private final Supplier<ThreadTasks> taskFactory;
     private final CommitSchedule.Intervals commitIntervals;
     private final InstantSource clock;
@@ -75,6 +78,12 @@ public final class StreamThread {
     private Set<TaskId> countedTasks = Set.of();
     private boolean hasFailed;
 
+    /** When the thread has last been ready to process records. */
+    private long activeMs;
+
+    /** True if the check after a pause has found work for a new engine. */
+    private boolean needsComparison;
+
     private volatile TaskEngine engine;
     private volatile RecordSource source;
     private volatile boolean isRunningAllTasks;
@@ -99,6 +108,7 @@ public final class StreamThread {
         this.source = tasks.source();
         this.commitIntervals = commitIntervals;
         this.clock = clock;
+        this.activeMs = clock.millis();
         this.appMetrics = appMetrics;
         this.cacheLimit = new WorkLimit(
                 engine.committer().flushBudgetMs(commitIntervals.busyMs()), FIRST_CACHED_CHANGES, Integer.MAX_VALUE);
@@ -275,6 +285,7 @@ public final class StreamThread {
         tasks = taskFactory.get();
         engine = tasks.engine();
         source = tasks.source();
+        needsComparison = false;
     }
 
     private void loop() {
@@ -284,7 +295,7 @@ public final class StreamThread {
                 new PollLoop(tasks, schedule, clock, metrics, listener::knowsAllPartitions, this::hasMinimumCommit);
         while (!isClosing
                 && !tasks.needsOtherEngine()
-                && !((tasks.isOutdated() || engine.isOutdated()) && tasks.canCommit())) {
+                && !((tasks.isOutdated() || engine.isOutdated() || needsComparison) && tasks.canCommit())) {
             startReadyTasks();
             if (tasks.needsOtherEngine()) {
                 return;
@@ -300,10 +311,25 @@ public final class StreamThread {
             if (tasks.isStandby()) {
                 standBy();
             } else {
-                pollLoop.run(this::isPaused, requests.maxWaitMs());
+                boolean mayContinue = mayContinue();
+                pollLoop.run(() -> !mayContinue || isPaused(), requests.maxWaitMs());
             }
         }
         finishRebalance(pollLoop);
+    }
+
+    /** Checks the inputs first if the thread has been paused, stalled or standing by for long. */
+    private boolean mayContinue() {
+        if (isPaused() || needsComparison) {
+            return false;
+        }
+        long nowMs = clock.millis();
+        if (nowMs - activeMs >= MIN_CHECKED_PAUSE_MS) {
+            needsComparison = listener.checkAfterPause();
+            nowMs = clock.millis();
+        }
+        activeMs = nowMs;
+        return !needsComparison;
     }
 
     /** Each skipped record repeats the work since the last commit, so commits are not postponed after a failure. */

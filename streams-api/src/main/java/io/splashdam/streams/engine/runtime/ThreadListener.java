@@ -17,6 +17,14 @@ public interface ThreadListener {
         return true;
     }
 
+    /**
+     * Called before the thread continues after a long pause or stall, in which its inputs may have lost records. Returns true if
+     * it needs a new engine.
+     */
+    default boolean checkAfterPause() {
+        return false;
+    }
+
     /** Called when a source has read a key of another task. The next engine must have a plan that accepts the record. */
     default void onMisplaced(MisplacedKey found) {
         throw found;
