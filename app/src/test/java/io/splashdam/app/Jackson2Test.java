@@ -94,7 +94,7 @@ class Jackson2Test {
 
         assertThatThrownBy(() -> any.serialize("", List.of(new Named(1)))).hasMessageContaining(STEP);
         assertThatThrownBy(() -> any.serialize("", tree)).hasMessageContaining(STEP);
-        assertThatThrownBy(() -> new IdDigest(Class::getName, value -> any.serialize("", value)).of(tree))
+        assertThatThrownBy(() -> new IdDigest(Class::getName, value -> any.serialize("", value)).bytesOf(tree))
                 .hasMessageContaining(STEP);
     }
 

@@ -10,7 +10,7 @@ import io.splashdam.streams.engine.values.IdClasses;
 import io.splashdam.streams.engine.values.IdDigest;
 import java.nio.ByteBuffer;
 import java.util.UUID;
-import java.util.function.BiFunction;
+import java.util.function.UnaryOperator;
 
 /**
  * Lets a {@code deduplicate} encode its ids as its store has them. One form cannot be calculated from another, so the layout records the
@@ -38,14 +38,14 @@ public final class IdForms {
                 draft.record(ENTRY + stored, NORMALIZED);
             }
             switch (draft.layout().get(ENTRY + stored)) {
-                case JSON -> encodeWith(IdForms::encode, step, draft);
-                case NORMALIZED -> encodeWith(IdDigest::ofNormalized, step, draft);
+                case JSON -> encodeWith(ids -> ids.encodingWith(IdForms::encode, false), step, draft);
+                case NORMALIZED -> encodeWith(ids -> ids.encodingWith(IdDigest::normalizedBytesOf, true), step, draft);
                 default -> {}
             }
         }
     }
 
-    private static void encodeWith(BiFunction<IdDigest, Object, byte[]> encoding, String step, Draft draft) {
+    private static void encodeWith(UnaryOperator<IdHeader> encoding, String step, Draft draft) {
         draft.edit(builder -> {
             if (builder.graph().nodes().get(step + "-id") instanceof ProcessorNode node) {
                 builder.edit().replace(withEncoding(node, encoding));
@@ -53,9 +53,9 @@ public final class IdForms {
         });
     }
 
-    private static ProcessorNode withEncoding(ProcessorNode node, BiFunction<IdDigest, Object, byte[]> encoding) {
+    private static ProcessorNode withEncoding(ProcessorNode node, UnaryOperator<IdHeader> encoding) {
         OperatorFactory digests = (OperatorFactory) node.operator();
-        OperatorFactory other = context -> ((IdHeader) digests.create(context)).encodingWith(encoding);
+        OperatorFactory other = context -> encoding.apply((IdHeader) digests.create(context));
         return new ProcessorNode(node.name(), node.parents(), other.as(digests.kind()), node.stores());
     }
 

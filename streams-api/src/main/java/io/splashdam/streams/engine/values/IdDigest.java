@@ -53,9 +53,19 @@ public final class IdDigest {
 
     private static final MethodType WRITER = methodType(void.class, IdDigest.class, Object.class, ByteSink.class);
 
+    private static final ThreadLocal<MessageDigest> SHA_256 = ThreadLocal.withInitial(IdDigest::newSha256);
+
+    /** The types of fields that need no test of their class, and the parameter of the method that writes them. */
+    private static final Map<Class<?>, Class<?>> PLAIN_FIELDS = Map.of(
+            int.class, long.class,
+            long.class, long.class,
+            Integer.class, Number.class,
+            Long.class, Number.class,
+            String.class, String.class,
+            Instant.class, Instant.class);
+
     private final Function<Class<?>, String> names;
     private final Function<Object, byte[]> json;
-    private final MessageDigest sha256 = newSha256();
     private final ByteSink bytes = new ByteSink(64);
     private final Map<Class<?>, Shape> shapes = new HashMap<>();
     private @Nullable Class<?> lastType;
@@ -97,37 +107,41 @@ public final class IdDigest {
         }
     }
 
-    /** Returns a new array of {@link #BYTES} bytes. */
-    public byte[] of(Object id) {
-        return digest(id, false);
-    }
-
-    /** Does the same, but takes decimals with the same numeric value as equal, as keys do. */
-    public byte[] ofNormalized(Object id) {
-        return digest(id, true);
-    }
-
-    private byte[] digest(Object id, boolean normalizes) {
-        normalizesDecimals = normalizes;
-        bytes.clear();
-        write(id, bytes);
-        sha256.update(bytes.array(), 0, bytes.size());
+    /** Returns the digest of the {@linkplain #bytesOf bytes of an id}, as a new array of {@link #BYTES} bytes. Thread-safe. */
+    public static byte[] hash(byte[] id, int at, int length) {
+        MessageDigest sha256 = SHA_256.get();
+        sha256.update(id, at, length);
         return Arrays.copyOf(sha256.digest(), BYTES);
     }
 
+    /** Returns the classes and fields of an id in a new array. Equal ids have equal bytes. */
+    public byte[] bytesOf(Object id) {
+        return encode(id, false);
+    }
+
+    /** Does the same, but takes decimals with the same numeric value as equal, as keys do. */
+    public byte[] normalizedBytesOf(Object id) {
+        return encode(id, true);
+    }
+
+    private byte[] encode(Object id, boolean normalizes) {
+        normalizesDecimals = normalizes;
+        bytes.clear();
+        write(id, bytes);
+        return Arrays.copyOf(bytes.array(), bytes.size());
+    }
+
     private void write(@Nullable Object value, ByteSink into) {
-        switch (value) {
-            case null -> into.writeByte(NULL);
-            case String text -> writeText(text, into);
-            case Integer number -> writeInteger(number, into);
-            case Long number -> writeInteger(number, into);
-            case Instant instant -> {
-                into.writeByte(INSTANT);
-                into.writeVarlong(instant.getEpochSecond());
-                into.writeUnsignedVarint(instant.getNano());
-            }
-            case Record _ -> writeObject(value, into);
-            default -> writeOther(value, into);
+        if (value instanceof Record) {
+            writeObject(value, into);
+        } else if (value == null || value instanceof String) {
+            writePlain((String) value, into);
+        } else if (value instanceof Integer || value instanceof Long) {
+            writePlain((Number) value, into);
+        } else if (value instanceof Instant instant) {
+            writePlain(instant, into);
+        } else {
+            writeOther(value, into);
         }
     }
 
@@ -136,11 +150,11 @@ public final class IdDigest {
             case Enum<?> constant -> {
                 into.writeByte(CONSTANT);
                 into.writeLong(shapeOf(constant.getDeclaringClass()).nameHash);
-                writeText(constant.name(), into);
+                writePlain(constant.name(), into);
             }
             // Avro has its own class for strings.
-            case CharSequence _, Character _, UUID _, Temporal _ -> writeText(value.toString(), into);
-            case Number number when isSmallInteger(number) -> writeInteger(number.longValue(), into);
+            case CharSequence _, Character _, UUID _, Temporal _ -> writePlain(value.toString(), into);
+            case Number number when isSmallInteger(number) -> writePlain(number, into);
             case BigDecimal number when normalizesDecimals -> writeJson(KeyDecimals.normalize(number), into);
             case JsonNode _ -> writeJson(value, into);
             case Map<?, ?> map -> writeSorted(map.entrySet(), into);
@@ -159,15 +173,33 @@ public final class IdDigest {
                 || (value instanceof BigInteger number && number.bitLength() < Long.SIZE);
     }
 
-    private static void writeText(String text, ByteSink into) {
-        into.writeByte(TEXT);
-        into.writeUnsignedVarint(text.length());
-        into.writeUtf8(text);
+    private static void writePlain(@Nullable String text, ByteSink into) {
+        into.writeByte(text == null ? NULL : TEXT);
+        if (text != null) {
+            into.writeUnsignedVarint(text.length());
+            into.writeUtf8(text);
+        }
     }
 
-    private static void writeInteger(long number, ByteSink into) {
+    private static void writePlain(@Nullable Instant instant, ByteSink into) {
+        into.writeByte(instant == null ? NULL : INSTANT);
+        if (instant != null) {
+            into.writeVarlong(instant.getEpochSecond());
+            into.writeUnsignedVarint(instant.getNano());
+        }
+    }
+
+    private static void writePlain(@Nullable Number integer, ByteSink into) {
+        if (integer == null) {
+            into.writeByte(NULL);
+        } else {
+            writePlain(integer.longValue(), into);
+        }
+    }
+
+    private static void writePlain(long integer, ByteSink into) {
         into.writeByte(INTEGER);
-        into.writeVarlong(number);
+        into.writeVarlong(integer);
     }
 
     private void writeSequence(Collection<?> elements, ByteSink into) {
@@ -180,12 +212,12 @@ public final class IdDigest {
         into.writeByte(SEQUENCE);
         into.writeUnsignedVarint(elements.size());
         elements.stream()
-                .map(this::bytesOf)
+                .map(this::encodeElement)
                 .sorted(Arrays::compareUnsigned)
                 .forEach(element -> into.write(element, 0, element.length));
     }
 
-    private byte[] bytesOf(@Nullable Object element) {
+    private byte[] encodeElement(@Nullable Object element) {
         ByteSink own = new ByteSink(32);
         write(element, own);
         return Arrays.copyOf(own.array(), own.size());
@@ -239,7 +271,7 @@ public final class IdDigest {
 
     private Shape newShape(Class<?> type) {
         Jackson2.refuseTree(type);
-        long nameHash = ByteBuffer.wrap(sha256.digest(names.apply(type).getBytes(UTF_8)))
+        long nameHash = ByteBuffer.wrap(SHA_256.get().digest(names.apply(type).getBytes(UTF_8)))
                 .getLong();
         List<Field> fields = ClassFields.of(type);
         if (fields == null) {
@@ -258,11 +290,11 @@ public final class IdDigest {
     private static MethodHandle writerOf(Field field) {
         try {
             MethodHandles.Lookup lookup = MethodHandles.lookup();
-            boolean isInteger = field.getType() == int.class || field.getType() == long.class;
-            MethodHandle write = isInteger
+            Class<?> plain = PLAIN_FIELDS.get(field.getType());
+            MethodHandle write = plain != null
                     ? MethodHandles.dropArguments(
                             lookup.findStatic(
-                                    IdDigest.class, "writeInteger", methodType(void.class, long.class, ByteSink.class)),
+                                    IdDigest.class, "writePlain", methodType(void.class, plain, ByteSink.class)),
                             0,
                             IdDigest.class)
                     : lookup.findVirtual(IdDigest.class, "write", WRITER.dropParameterTypes(0, 1));

@@ -101,6 +101,7 @@ class StoredJsonTest {
 
     private static String digest(Object id) {
         var keys = JsonSerde.of(Object.class).forKeys().serializer();
-        return HexFormat.of().formatHex(new IdDigest(Class::getSimpleName, value -> keys.serialize("", value)).of(id));
+        byte[] bytes = new IdDigest(Class::getSimpleName, value -> keys.serialize("", value)).bytesOf(id);
+        return HexFormat.of().formatHex(IdDigest.hash(bytes, 0, bytes.length));
     }
 }

@@ -83,7 +83,8 @@ class IdDigestTest {
     }
 
     private String hex(Object id) {
-        return HexFormat.of().formatHex(digest.of(id));
+        byte[] bytes = digest.bytesOf(id);
+        return HexFormat.of().formatHex(IdDigest.hash(bytes, 0, bytes.length));
     }
 
     private static String sha256(byte[] bytes, int length) throws Exception {

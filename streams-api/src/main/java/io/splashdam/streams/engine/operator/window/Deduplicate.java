@@ -42,17 +42,18 @@ public final class Deduplicate implements Operator {
 
     @Override
     public void process(Row in) {
-        if (hasIdHeaders) {
-            process(IdHeader.remove(in), IdHeader.digestOf(in));
-        } else {
-            process(in, in.key().isNull() ? null : in.key().toArray(keys, buffer));
+        if (!hasIdHeaders) {
+            process(in, in.key().isNull() ? null : in.key().toArray(keys, buffer), false);
+            return;
         }
+        byte[] unhashed = IdHeader.unhashedOf(in);
+        process(IdHeader.remove(in), unhashed != null ? unhashed : IdHeader.digestOf(in), unhashed != null);
     }
 
-    private void process(Row in, byte @Nullable [] id) {
+    private void process(Row in, byte @Nullable [] id, boolean isUnhashed) {
         if (id == null) {
             output.forward(in);
-        } else if (isFirst(id, in.timestampMs())) {
+        } else if (isFirst(id, isUnhashed, in.timestampMs())) {
             reportIfForgotten(in);
             output.forward(in);
         } else {
@@ -76,10 +77,10 @@ public final class Deduplicate implements Operator {
         }
     }
 
-    private boolean isFirst(byte[] id, long timestampMs) {
+    private boolean isFirst(byte[] id, boolean isUnhashed, long timestampMs) {
         forwarded.advance(Math.min(watermarkMs, timestampMs));
         forwarded.advance(clock.after(forwarded.streamTimeMs(), timestampMs));
-        return forwarded.add(id, timestampMs);
+        return isUnhashed ? forwarded.addUnhashed(id, timestampMs) : forwarded.add(id, timestampMs);
     }
 
     @Override

@@ -3,10 +3,9 @@ package io.splashdam.streams.engine.operator.window;
 import io.splashdam.state.store.RawStore;
 import io.splashdam.state.store.RawWindowStore;
 import io.splashdam.state.store.WindowCursor;
+import io.splashdam.streams.engine.values.IdDigest;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,14 +18,11 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  *
  * <p>A record arrives at the stream time, or at its timestamp if that is later. Late records are therefore remembered too.
- * New entries wait in {@link PendingIds} until the commit, so those that expire before it never reach the store.
+ * New entries wait in {@link PendingIds} until the commit, so those that expire before it never reach the store, and need no digest.
  * Owned by the task's thread.
  */
 final class ForwardedIds {
-    /** A table counts as this much, because a short period has many tables with few entries. */
-    private static final int TABLE_BYTES = PendingIds.FIRST_BYTES;
-
-    /** Kept tables may exceed the limit of the store only up to this part of the heap. */
+    /** A kept table may exceed the limit of the store only up to this part of the heap. */
     private static final int HEAP_DIVISOR = 32;
 
     private final RawWindowStore windows;
@@ -36,7 +32,7 @@ final class ForwardedIds {
     /** Is twice the limit of the store. A waiting id needs half the heap of an entry, and causes only one of the two records for which a commit has room. */
     private final long maxPendingBytes;
 
-    /** Larger tables are dropped once the store has their ids. With the next ids, a table that is kept can grow to four times its size. */
+    /** A larger table is dropped once the store has its ids. */
     private final long maxKeptBytes;
 
     /** Entries up to this time may have been written with another period. Negative if there are none. */
@@ -45,17 +41,19 @@ final class ForwardedIds {
     private boolean hasComparedPeriods;
     private boolean isMarkOutdated;
 
-    /** The tables of the periods, the oldest first. There are usually three. */
-    private final List<PendingIds> tables = new ArrayList<>();
+    private PendingIds pending = new PendingIds();
 
-    /** The size of the entries that the store does not have yet. */
-    private long unwrittenBytes;
+    /** True while the table has the bytes from which the digests are calculated, and not the ids as they are stored. */
+    private boolean isUnhashed = true;
 
-    /** No period in the store ends after this time. */
-    private long writtenUntilMs;
+    /** The table has all entries of the periods that end after this time. */
+    private long storedUntilMs;
 
-    /** The table of an expired period, whose memory is used again. */
-    private @Nullable PendingIds spare;
+    /** No period with entries ends after this time. */
+    private long usedUntilMs;
+
+    /** The stored form of the id that is being added, once a lookup in the store has needed it. */
+    private byte @Nullable [] storedId;
 
     ForwardedIds(RawStore store, long periodMs) {
         this(store, periodMs, Runtime.getRuntime().maxMemory());
@@ -77,12 +75,6 @@ final class ForwardedIds {
 
     void advance(long timeMs) {
         windows.advance(timeMs);
-        while (!tables.isEmpty() && tables.getFirst().endMs() < firstRememberedMs()) {
-            PendingIds expired = tables.removeFirst();
-            unwrittenBytes -= expired.unwrittenBytes() + TABLE_BYTES;
-            // A large table would have to be cleared again and again for a few ids.
-            spare = expired.isDense() ? expired : null;
-        }
     }
 
     void flush() {
@@ -96,93 +88,115 @@ final class ForwardedIds {
 
     /** Adds an id, unless it has been forwarded with a timestamp that is at most a period away. Returns true if it was added. */
     boolean add(byte[] id, long timestampMs) {
+        if (isUnhashed) {
+            writeNewEntries();
+            dropTable();
+        }
+        return addToTable(id, timestampMs);
+    }
+
+    /** Does the same for the id that is the {@linkplain IdDigest#hash digest} of these bytes. */
+    boolean addUnhashed(byte[] bytes, long timestampMs) {
+        return addToTable(isUnhashed ? bytes : IdDigest.hash(bytes, 0, bytes.length), timestampMs);
+    }
+
+    private boolean addToTable(byte[] id, long timestampMs) {
         if (!hasComparedPeriods) {
             comparePeriods();
         }
+        storedId = null;
         long arrivalMs = Math.max(streamTimeMs(), timestampMs);
-        long ownEndMs = endOfWindow(arrivalMs);
+        long ownPeriod = arrivalMs / windowMs;
         int hash = PendingIds.hash(id);
-        if (isInOtherWindow(id, hash, timestampMs, ownEndMs)) {
-            return false;
+        long firstMs = Math.max(0, Math.max(timestampMs - periodMs, firstRememberedMs()));
+        // While time is held, records arrive out of order, and later periods have entries too.
+        long lastMs = Math.max(streamTimeMs(), saturatedSum(timestampMs, periodMs));
+        byte[] own = null;
+        if (firstMs <= Math.max(storedUntilMs, otherPeriodUntilMs)
+                || pending.mayContain(hash, firstMs / windowMs, lastMs / windowMs)) {
+            if (isInOtherPeriod(id, hash, timestampMs, ownPeriod, firstMs, lastMs)) {
+                return false;
+            }
+            own = fetch(id, hash, ownPeriod);
+            if (hasCopy(own, timestampMs)) {
+                return false;
+            }
         }
-        byte[] own = fetch(id, hash, ownEndMs);
-        if (hasCopy(own, timestampMs)) {
-            return false;
-        }
-        put(id, hash, ownEndMs, withTimestamp(own, arrivalMs, timestampMs));
+        put(id, hash, ownPeriod, withTimestamp(own, arrivalMs, timestampMs));
         return true;
     }
 
-    /** Returns the index of a period's table. If it has none, the result is -1 minus the index that it would have. */
-    private int indexOf(long endMs) {
-        int low = 0;
-        int high = tables.size() - 1;
-        while (low <= high) {
-            int middle = (low + high) >>> 1;
-            long middleMs = tables.get(middle).endMs();
-            if (middleMs == endMs) {
-                return middle;
-            }
-            low = middleMs < endMs ? middle + 1 : low;
-            high = middleMs < endMs ? high : middle - 1;
+    private byte @Nullable [] fetch(byte[] id, int hash, long period) {
+        byte[] value = pending.get(id, hash, period);
+        return value != null || endOf(period) > storedUntilMs ? value : windows.fetch(storedForm(id), endOf(period));
+    }
+
+    private byte[] storedForm(byte[] id) {
+        if (storedId == null) {
+            storedId = isUnhashed ? IdDigest.hash(id, 0, id.length) : id;
         }
-        return -1 - low;
+        return storedId;
     }
 
-    private byte @Nullable [] fetch(byte[] id, int hash, long endMs) {
-        int index = indexOf(endMs);
-        PendingIds ids = index < 0 ? null : tables.get(index);
-        byte[] value = ids == null ? null : ids.get(id, hash);
-        boolean isKnown = value != null || (ids != null ? ids.isComplete() : endMs > writtenUntilMs);
-        return isKnown ? value : windows.fetch(id, endMs);
-    }
-
-    private void put(byte[] id, int hash, long endMs, byte[] value) {
+    private void put(byte[] id, int hash, long period, byte[] value) {
         if (!isMarkOutdated) {
             // A commit may skip the flush of an operator whose stores are unchanged.
             storeMark();
             isMarkOutdated = true;
         }
-        int index = indexOf(endMs);
-        PendingIds ids = index >= 0 ? tables.get(index) : addTable(-1 - index, endMs);
-        unwrittenBytes -= ids.unwrittenBytes();
-        ids.put(id, hash, value);
-        unwrittenBytes += ids.unwrittenBytes();
-        if (unwrittenBytes > maxPendingBytes) {
+        pending.put(id, hash, period, value);
+        usedUntilMs = Math.max(usedUntilMs, endOf(period));
+        if (pending.isFull() || pending.unwrittenBytes() > maxPendingBytes) {
+            makeRoom();
+        }
+    }
+
+    private void makeRoom() {
+        pending.expireBefore(firstRememberedMs() / windowMs);
+        if (pending.unwrittenBytes() > maxPendingBytes) {
             // The store is then full, which causes a commit.
             writePending();
         }
+        if (pending.isFull()) {
+            pending.compact();
+        }
     }
 
-    private PendingIds addTable(int index, long endMs) {
-        PendingIds ids = spare != null ? spare : new PendingIds();
-        spare = null;
-        tables.add(index, ids.begin(endMs, endMs > writtenUntilMs));
-        unwrittenBytes += TABLE_BYTES;
-        return ids;
-    }
-
-    /** Keeps the tables if they are small, because a lookup in the store takes several times as long. */
+    /** Keeps the table if it is small, because a lookup in the store takes several times as long. */
     private void writePending() {
-        for (PendingIds ids : tables) {
-            ids.writeTo(windows);
-            writtenUntilMs = Math.max(writtenUntilMs, ids.endMs());
+        writeNewEntries();
+        // The arrays can have twice the size of their entries.
+        if (pending.keptBytes() > maxKeptBytes / 4 * 3) {
+            dropTable();
         }
-        if (heapBytes() > maxKeptBytes) {
-            tables.clear();
-        }
-        unwrittenBytes = (long) tables.size() * TABLE_BYTES;
     }
 
-    /** Returns the size of the tables. */
+    private void writeNewEntries() {
+        pending.expireBefore(firstRememberedMs() / windowMs);
+        pending.writeTo((bytes, idAt, valueAt, end, period) -> {
+            byte[] id =
+                    isUnhashed ? IdDigest.hash(bytes, idAt, valueAt - idAt) : Arrays.copyOfRange(bytes, idAt, valueAt);
+            windows.put(id, 0, id.length, endOf(period), bytes, valueAt, end - valueAt);
+        });
+    }
+
+    /** The next table has digests, because the lookups in the store need them anyway. */
+    private void dropTable() {
+        pending = new PendingIds();
+        isUnhashed = false;
+        storedUntilMs = usedUntilMs;
+    }
+
+    /** Returns the size of the table. */
     long heapBytes() {
-        return tables.stream().mapToLong(PendingIds::heapBytes).sum();
+        return pending.heapBytes();
     }
 
     private void comparePeriods() {
         byte[] mark = windows.mark();
         hasComparedPeriods = true;
-        writtenUntilMs = windows.endOfLastSegmentMs();
+        storedUntilMs = windows.endOfLastSegmentMs();
+        usedUntilMs = storedUntilMs;
         if (mark != null && ByteBuffer.wrap(mark).getLong(Long.BYTES) == windowMs) {
             otherPeriodUntilMs = ByteBuffer.wrap(mark).getLong(2 * Long.BYTES);
         } else {
@@ -200,19 +214,15 @@ final class ForwardedIds {
                 .array());
     }
 
-    private boolean isInOtherWindow(byte[] id, int hash, long timestampMs, long ownEndMs) {
-        long firstMs = Math.max(0, Math.max(timestampMs - periodMs, firstRememberedMs()));
+    private boolean isInOtherPeriod(byte[] id, int hash, long timestampMs, long ownPeriod, long firstMs, long lastMs) {
         if (firstMs <= otherPeriodUntilMs) {
-            return isInAnyWindow(id, timestampMs, firstMs);
+            return isInAnyWindow(storedForm(id), timestampMs, firstMs);
         }
-        // While time is held, records arrive out of order, and later windows have entries too.
-        long lastUsedMs = Math.max(
-                writtenUntilMs, tables.isEmpty() ? -1 : tables.getLast().endMs());
-        long lastMs = Math.min(lastUsedMs, Math.max(streamTimeMs(), saturatedSum(timestampMs, periodMs)));
-        long endMs = firstMs - 1;
-        while (endMs < lastMs) {
-            endMs = endOfWindow(endMs + 1);
-            if (endMs != ownEndMs && hasCopy(fetch(id, hash, endMs), timestampMs)) {
+        long last = Math.min(usedUntilMs, lastMs) / windowMs;
+        long period = firstMs / windowMs - 1;
+        while (period < last) {
+            period++;
+            if (period != ownPeriod && hasCopy(fetch(id, hash, period), timestampMs)) {
                 return true;
             }
         }
@@ -220,7 +230,7 @@ final class ForwardedIds {
     }
 
     private boolean isInAnyWindow(byte[] id, long timestampMs, long firstMs) {
-        writePending();
+        writeNewEntries();
         try (WindowCursor cursor = windows.fetch(id, firstMs, Long.MAX_VALUE)) {
             while (cursor.next()) {
                 if (hasCopy(cursor.value(), timestampMs)) {
@@ -264,8 +274,8 @@ final class ForwardedIds {
     }
 
     /** The end names a window, because a window store deletes an entry by the time in its key. */
-    private long endOfWindow(long timeMs) {
-        return saturatedSum(timeMs, windowMs - 1 - timeMs % windowMs);
+    private long endOf(long period) {
+        return saturatedSum(period * windowMs, windowMs - 1);
     }
 
     private static long saturatedSum(long timeMs, long durationMs) {

@@ -14,15 +14,42 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Adds the digest of a record's id as its last header, with which the record reaches the {@link Deduplicate} that owns this id.
- * The record keeps its key and its value. Owned by the task's thread.
+ * The digest is calculated when the header is read. The record keeps its key and its value. Owned by the task's thread.
  */
 public final class IdHeader implements StatelessOperator {
     private static final String KEY = "_sdi";
 
+    /** Longer ids would take much more memory than their digests while they wait for a commit. */
+    private static final int MAX_UNHASHED_BYTES = 64;
+
     private final Output output;
     private final BiFunction<@Nullable Object, @Nullable Object, @Nullable Object> ids;
     private final IdDigest digest;
-    private BiFunction<IdDigest, Object, byte[]> encoding = IdDigest::of;
+    private BiFunction<IdDigest, Object, byte[]> encoding = IdDigest::bytesOf;
+    private boolean isHashed = true;
+
+    /** A header that holds the bytes from which its value is calculated. */
+    private static final class Unhashed implements Header {
+        private final byte[] bytes;
+        private byte @Nullable [] digest;
+
+        Unhashed(byte[] bytes) {
+            this.bytes = bytes;
+        }
+
+        @Override
+        public String key() {
+            return KEY;
+        }
+
+        @Override
+        public byte[] value() {
+            if (digest == null) {
+                digest = IdDigest.hash(bytes, 0, bytes.length);
+            }
+            return digest;
+        }
+    }
 
     /** @param ids returns the id for a key and a value, or null if they have none */
     public IdHeader(
@@ -34,16 +61,21 @@ public final class IdHeader implements StatelessOperator {
         this.digest = digest;
     }
 
-    /** Puts other bytes than the digest into the header, because the store has such ids. Returns this operator. */
-    public IdHeader encodingWith(BiFunction<IdDigest, Object, byte[]> other) {
+    /**
+     * Encodes the ids in another way, because the store has such ids. Returns this operator.
+     *
+     * @param isOtherHashed true if the header has the digest of these bytes, and false if it has the bytes themselves
+     */
+    public IdHeader encodingWith(BiFunction<IdDigest, Object, byte[]> other, boolean isOtherHashed) {
         encoding = other;
+        isHashed = isOtherHashed;
         return this;
     }
 
     @Override
     public void process(Row in) {
         Object id = ids.apply(in.key().get(), in.value().get());
-        Header added = new RecordHeader(KEY, id == null ? null : encoding.apply(digest, id));
+        Header added = headerOf(id == null ? null : encoding.apply(digest, id));
         if (in.headers().isEmpty()) {
             output.forward(in.withHeaders(List.of(added)));
         } else {
@@ -51,6 +83,17 @@ public final class IdHeader implements StatelessOperator {
             all.add(added);
             output.forward(in.withHeaders(all));
         }
+    }
+
+    private Header headerOf(byte @Nullable [] bytes) {
+        return bytes != null && isHashed ? new Unhashed(bytes) : new RecordHeader(KEY, bytes);
+    }
+
+    /** Returns the bytes from which the digest of a record is calculated, or null if they are lost or too long to be kept. */
+    static byte @Nullable [] unhashedOf(Row row) {
+        return row.headers().get(indexIn(row.headers())) instanceof Unhashed id && id.bytes.length <= MAX_UNHASHED_BYTES
+                ? id.bytes
+                : null;
     }
 
     /** Returns the digest of a record, or null if it has no id. */

@@ -2,139 +2,186 @@ package io.splashdam.streams.engine.operator.window;
 
 import io.splashdam.state.ByteSink;
 import io.splashdam.state.cache.KeyBytes;
-import io.splashdam.state.store.RawWindowStore;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds the entries of one period of {@link ForwardedIds} that its store does not have yet, and usually the others too. A lookup of a new id usually reads only
- * four bytes of a small table ("Ids" in docs/internals/performance-notes.md). Owned by the task's thread.
+ * Holds the entries of {@link ForwardedIds} that its store does not have yet, and usually the others too. One element of a small
+ * filter tells that an id is new in all recent periods. Its entry is then only appended, and is linked together with others when a
+ * lookup needs that ("Ids" in docs/internals/performance-notes.md). Periods are named by their numbers. Owned by the task's thread.
  *
  * <pre>
- *   table    [ high bits of the hash | index+1 ]     linear probing; 0 is free
- *   starts   idAt valueAt                            for each index, and the end of the last value
- *   arena    id value id value …
+ *   filter            three bits of one element for each entry
+ *   latest, earlier   index+1 of the last entry with a part of a hash, and for each index that of the entry before it
+ *   starts            idAt valueAt for each index, and the end of the last value
+ *   arena             id value id value …
  * </pre>
  */
 final class PendingIds {
     /** The size of an entry in the cache of a store, without its id and value. */
     private static final int STORED_ENTRY_BYTES = 72;
 
-    /** The size of a new table. With a short period, most tables have few entries. */
-    static final int FIRST_BYTES = 640;
+    /** The share of an entry in all arrays except the arena. */
+    private static final int INDEX_BYTES = 1 + 5 * Integer.BYTES + Long.BYTES;
+
+    private static final int MIN_ENTRIES = 64;
+
+    /** Sixteen periods share a hash. While time is held, an id can have entries in any number of periods. */
+    private static final int PERIOD_BITS = 4;
 
     private final ByteSink arena = new ByteSink(256);
-    private int[] table = new int[16];
-    private int[] starts = new int[table.length + 1];
-    private int[] hashes = new int[table.length / 2];
+    private long[] filter = new long[MIN_ENTRIES / Long.BYTES];
+    private int[] latest = new int[MIN_ENTRIES];
+    private int[] earlier = new int[MIN_ENTRIES];
+    private int[] hashes = new int[MIN_ENTRIES];
+    private long[] periods = new long[MIN_ENTRIES];
+    private int[] starts = new int[2 * MIN_ENTRIES + 1];
     private int count;
+
+    // Each of these counts the first entries.
+    private int linkedCount;
     private int writtenCount;
-    private int writtenBytes;
-    private long endMs;
-    private boolean isComplete;
+    private int expiredCount;
 
-    /**
-     * Removes all entries, and keeps the memory for another period.
-     *
-     * @param isNew true if the store has no entries of that period
-     */
-    PendingIds begin(long ofEndMs, boolean isNew) {
-        Arrays.fill(table, 0);
-        arena.clear();
-        count = 0;
-        writtenCount = 0;
-        writtenBytes = 0;
-        endMs = ofEndMs;
-        isComplete = isNew;
-        return this;
-    }
+    private long firstKeptPeriod;
 
-    long endMs() {
-        return endMs;
-    }
-
-    /** Returns true if the store has no further entries of the period. */
-    boolean isComplete() {
-        return isComplete;
+    /** Receives an entry, whose id and value follow each other in an array. */
+    interface Writer {
+        void write(byte[] bytes, int idAt, int valueAt, int end, long period);
     }
 
     static int hash(byte[] id) {
         return KeyBytes.hash(id, 0, id.length);
     }
 
-    /** Returns a copy of the value of an id, or null. */
-    byte @Nullable [] get(byte[] id, int hash) {
-        int entry = table[probe(id, hash)];
-        int index = (entry & (table.length - 1)) - 1;
-        return index < 0 ? null : Arrays.copyOfRange(arena.array(), starts[2 * index + 1], starts[2 * index + 2]);
+    private static int inPeriod(int idHash, long period) {
+        return idHash + (int) (period >> PERIOD_BITS) * 0x9E3779B9;
     }
 
-    /** Sets the value of an id. An earlier value stays in the arena. */
-    void put(byte[] id, int hash, byte[] value) {
-        if (count == hashes.length) {
-            grow();
-        }
-        table[probe(id, hash)] = (hash & -table.length) | (count + 1);
-        hashes[count] = hash;
-        arena.write(id, 0, id.length);
-        starts[2 * count + 1] = arena.size();
-        arena.write(value, 0, value.length);
-        starts[2 * ++count] = arena.size();
+    /** Returns false if an id has no entry from one period to another. */
+    boolean mayContain(int idHash, long first, long last) {
+        return (last >> PERIOD_BITS) - (first >> PERIOD_BITS) > 1
+                || isInFilter(inPeriod(idHash, first))
+                || isInFilter(inPeriod(idHash, last));
     }
 
-    /** Returns the place in the table that has an id, or else the free place for it. */
-    private int probe(byte[] id, int hash) {
-        int mask = table.length - 1;
-        int place = hash & mask;
-        while (table[place] != 0 && !(((table[place] ^ hash) & ~mask) == 0 && isId((table[place] & mask) - 1, id))) {
-            place = (place + 1) & mask;
+    private boolean isInFilter(int hash) {
+        return (bitsOf(hash) & ~filter[hash & (filter.length - 1)]) == 0;
+    }
+
+    private static long bitsOf(int hash) {
+        int mixed = hash * 0x9E3779B9;
+        return 1L << (mixed >>> 26) | 1L << (mixed >>> 20) | 1L << (mixed >>> 14);
+    }
+
+    /** Returns a copy of the value of an id in a period, or null. */
+    byte @Nullable [] get(byte[] id, int idHash, long period) {
+        int hash = inPeriod(idHash, period);
+        if (!isInFilter(hash)) {
+            return null;
         }
-        return place;
+        linkNewEntries();
+        for (int index = latest[hash & (latest.length - 1)] - 1; index >= 0; index = earlier[index] - 1) {
+            if (hashes[index] == hash && periods[index] == period && isId(index, id)) {
+                return Arrays.copyOfRange(arena.array(), starts[2 * index + 1], starts[2 * index + 2]);
+            }
+        }
+        return null;
+    }
+
+    /** No branch depends on what is read, so the processor waits for many entries at the same time. */
+    private void linkNewEntries() {
+        for (int index = linkedCount; index < count; index++) {
+            int place = hashes[index] & (latest.length - 1);
+            earlier[index] = latest[place];
+            latest[place] = index + 1;
+        }
+        linkedCount = count;
     }
 
     private boolean isId(int index, byte[] id) {
         return Arrays.equals(arena.array(), starts[2 * index], starts[2 * index + 1], id, 0, id.length);
     }
 
-    private void grow() {
-        table = new int[4 * table.length];
-        starts = Arrays.copyOf(starts, table.length + 1);
-        hashes = Arrays.copyOf(hashes, table.length / 2);
-        int mask = table.length - 1;
-        // A lookup finds the first of several entries of an id, so the latest is added first.
-        for (int index = count - 1; index >= 0; index--) {
-            int place = hashes[index] & mask;
-            while (table[place] != 0) {
-                place = (place + 1) & mask;
-            }
-            table[place] = (hashes[index] & ~mask) | (index + 1);
+    /** Sets the value of an id in a period. An earlier value stays in the arena. The table must not be {@linkplain #isFull full}. */
+    void put(byte[] id, int idHash, long period, byte[] value) {
+        int hash = inPeriod(idHash, period);
+        filter[hash & (filter.length - 1)] |= bitsOf(hash);
+        hashes[count] = hash;
+        periods[count] = period;
+        arena.write(id, 0, id.length);
+        starts[2 * count + 1] = arena.size();
+        arena.write(value, 0, value.length);
+        starts[2 * ++count] = arena.size();
+    }
+
+    /** Lets the periods before this one expire. Their entries stay until they are the first ones at a {@link #compact}. */
+    void expireBefore(long period) {
+        firstKeptPeriod = period;
+        while (expiredCount < count && periods[expiredCount] < period) {
+            expiredCount++;
+        }
+        writtenCount = Math.max(writtenCount, expiredCount);
+    }
+
+    boolean isFull() {
+        return count == hashes.length;
+    }
+
+    /** Removes the expired entries, and makes room for at least half as many as are left. */
+    void compact() {
+        int expiredBytes = starts[2 * expiredCount];
+        System.arraycopy(arena.array(), expiredBytes, arena.array(), 0, arena.size() - expiredBytes);
+        arena.truncate(arena.size() - expiredBytes);
+        count -= expiredCount;
+        System.arraycopy(hashes, expiredCount, hashes, 0, count);
+        System.arraycopy(periods, expiredCount, periods, 0, count);
+        for (int at = 0; at <= 2 * count; at++) {
+            starts[at] = starts[at + 2 * expiredCount] - expiredBytes;
+        }
+        writtenCount -= expiredCount;
+        expiredCount = 0;
+        resize(Math.max(MIN_ENTRIES, Integer.highestOneBit(3 * count)));
+    }
+
+    private void resize(int maxEntries) {
+        if (maxEntries != hashes.length) {
+            filter = new long[maxEntries / Long.BYTES];
+            latest = new int[maxEntries];
+            earlier = new int[maxEntries];
+            hashes = Arrays.copyOf(hashes, maxEntries);
+            periods = Arrays.copyOf(periods, maxEntries);
+            starts = Arrays.copyOf(starts, 2 * maxEntries + 1);
+        }
+        Arrays.fill(latest, 0);
+        linkedCount = 0;
+        Arrays.fill(filter, 0);
+        for (int index = 0; index < count; index++) {
+            filter[hashes[index] & (filter.length - 1)] |= bitsOf(hashes[index]);
         }
     }
 
     /** Returns about the size that the entries since the last {@link #writeTo} will have in the cache of a store. */
     long unwrittenBytes() {
-        return arena.size() - writtenBytes + (long) (count - writtenCount) * STORED_ENTRY_BYTES;
+        return arena.size() - starts[2 * writtenCount] + (long) (count - writtenCount) * STORED_ENTRY_BYTES;
+    }
+
+    /** Returns the part of {@link #heapBytes} that a {@link #compact} would keep. */
+    long keptBytes() {
+        return arena.size() - starts[2 * expiredCount] + (long) (count - expiredCount) * INDEX_BYTES;
     }
 
     long heapBytes() {
-        return FIRST_BYTES
-                + arena.array().length
-                + (long) Integer.BYTES * (table.length + starts.length + hashes.length);
+        return arena.array().length + (long) hashes.length * INDEX_BYTES;
     }
 
-    /** Puts the new entries into a store, in the order in which they were added. */
-    void writeTo(RawWindowStore store) {
-        byte[] bytes = arena.array();
-        for (int at = 2 * writtenCount; at < 2 * count; at += 2) {
-            int valueAt = starts[at + 1];
-            store.put(bytes, starts[at], valueAt - starts[at], endMs, bytes, valueAt, starts[at + 2] - valueAt);
+    /** Passes on the new entries that have not expired, in the order in which they were added. */
+    void writeTo(Writer writer) {
+        for (; writtenCount < count; writtenCount++) {
+            int at = 2 * writtenCount;
+            if (periods[writtenCount] >= firstKeptPeriod) {
+                writer.write(arena.array(), starts[at], starts[at + 1], starts[at + 2], periods[writtenCount]);
+            }
         }
-        writtenCount = count;
-        writtenBytes = arena.size();
-    }
-
-    /** Returns false if the table is much larger than its entries need. */
-    boolean isDense() {
-        return count >= table.length / 16;
     }
 }

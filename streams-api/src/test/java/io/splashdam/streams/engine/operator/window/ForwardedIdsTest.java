@@ -8,6 +8,7 @@ import io.splashdam.state.ValueLayout;
 import io.splashdam.state.memory.MemoryBackend;
 import io.splashdam.state.store.RawStore;
 import io.splashdam.state.store.StateStores;
+import io.splashdam.streams.engine.values.IdDigest;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -72,8 +73,13 @@ class ForwardedIdsTest {
                 earlierMs.add(timestampMs);
             }
             ids.advance(timestampMs);
+            byte[] bytes = {(byte) id};
+            boolean hasDigest = random.nextInt(500) == 0;
 
-            assertThat(ids.add(new byte[] {(byte) id}, timestampMs))
+            assertThat(
+                            hasDigest
+                                    ? ids.add(IdDigest.hash(bytes, 0, 1), timestampMs)
+                                    : ids.addUnhashed(bytes, timestampMs))
                     .as("at %d, -Dseed=%d", nowMs, seed)
                     .isEqualTo(isFirst);
         }
