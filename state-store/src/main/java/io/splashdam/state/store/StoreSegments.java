@@ -37,6 +37,12 @@ final class StoreSegments {
 
     private long recentTo = -1;
 
+    /** The last time that has been put. Most records are in the window of the one before. */
+    private long settledMs;
+
+    /** The segment of that time, or -1 if putting it again can change something. */
+    private long settledSegment = -1;
+
     private volatile boolean isRestored;
     private boolean usesWatermarks;
     private boolean keepsLimit;
@@ -152,6 +158,10 @@ final class StoreSegments {
      * watermarks determine it.
      */
     long segmentToPut(long timeMs) {
+        return timeMs == settledMs && settledSegment >= firstKept ? settledSegment : findSegmentToPut(timeMs);
+    }
+
+    private long findSegmentToPut(long timeMs) {
         if (usesWatermarks) {
             restore();
         } else {
@@ -164,6 +174,8 @@ final class StoreSegments {
         store.time().expectKept(timeMs);
         onUsed(segment);
         latestPutMs = Math.max(latestPutMs, timeMs);
+        settledMs = timeMs;
+        settledSegment = usesWatermarks || timeMs <= streamTimeMs ? segment : -1;
         return segment;
     }
 
@@ -248,6 +260,7 @@ final class StoreSegments {
     void reset() {
         isRestored = false;
         used.clear();
+        settledSegment = -1;
         recentFrom = -1;
         recentTo = -1;
         last = -1;

@@ -2,10 +2,7 @@ package io.splashdam.streams.engine.serde;
 
 import static java.util.Objects.requireNonNull;
 
-import io.splashdam.state.ByteSink;
 import io.splashdam.streams.kstream.Ranked;
-import java.nio.ByteBuffer;
-import java.util.Arrays;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import org.apache.kafka.common.serialization.Deserializer;
@@ -29,17 +26,6 @@ public record RowSerde<K, V>(
         @Nullable UnaryOperator<Serde<?>> inWindows) implements Serde<List<Ranked<K, V>>> {
     /** Gives the keys of the rows another subject in a schema registry than the keys of the records. */
     private static final String KEYS_SUFFIX = "-rows";
-
-    /** Returns the serialized key of the first row. */
-    public static byte[] firstKey(byte[] rows) {
-        return Arrays.copyOfRange(
-                rows, Integer.BYTES, Integer.BYTES + ByteBuffer.wrap(rows).getInt());
-    }
-
-    /** Appends the serialized key of the first row. */
-    public static void copyFirstKey(byte[] rows, ByteSink into) {
-        into.write(rows, Integer.BYTES, ByteBuffer.wrap(rows).getInt());
-    }
 
     /** Returns true if the default serdes have been filled in. */
     boolean isComplete() {

@@ -6,6 +6,7 @@ import io.splashdam.state.ByteSink;
 import io.splashdam.streams.engine.serde.RowSerde;
 import io.splashdam.streams.kstream.Ranked;
 import io.splashdam.streams.kstream.Windowed;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -15,8 +16,9 @@ import org.jspecify.annotations.Nullable;
  * Holds a row of a {@link Ranking} both as bytes and as objects. Only the comparator receives these objects, so they
  * may be kept even if they are mutable.
  */
-public final class RankedRow implements RankingStore.Value {
+public final class RankedRow {
     private final byte[] bytes;
+    private final BytesKey serializedKey;
     private final Object key;
     private final Object value;
 
@@ -24,6 +26,8 @@ public final class RankedRow implements RankingStore.Value {
     RankedRow(byte[] bytes, @Nullable Object list) {
         Ranked<?, ?> row = (Ranked<?, ?>) ((List<?>) requireNonNull(list)).getFirst();
         this.bytes = bytes;
+        this.serializedKey =
+                new BytesKey(bytes, Integer.BYTES, ByteBuffer.wrap(bytes).getInt());
         this.key = row.key();
         this.value = row.value();
     }
@@ -32,12 +36,12 @@ public final class RankedRow implements RankingStore.Value {
         return key;
     }
 
-    private byte[] keyBytes() {
-        return RowSerde.firstKey(bytes);
+    BytesKey serializedKey() {
+        return serializedKey;
     }
 
-    void writeKeyTo(ByteSink into) {
-        RowSerde.copyFirstKey(bytes, into);
+    int length() {
+        return bytes.length;
     }
 
     boolean hasSameBytes(RankedRow other) {
@@ -57,15 +61,14 @@ public final class RankedRow implements RankingStore.Value {
                 && own.getClass().isInstance(other.plainKey())) {
             order = ((Comparable<Object>) own).compareTo(other.plainKey());
         }
-        return order != 0 ? order : Arrays.compareUnsigned(keyBytes(), other.keyBytes());
+        return order != 0 ? order : serializedKey.compareTo(other.serializedKey);
     }
 
     private Object plainKey() {
         return key instanceof Windowed<?> windowed ? windowed.key() : key;
     }
 
-    @Override
-    public void writeTo(ByteSink into) {
+    void writeTo(ByteSink into) {
         into.write(bytes, 0, bytes.length);
     }
 }

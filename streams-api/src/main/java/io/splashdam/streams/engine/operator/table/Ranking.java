@@ -52,11 +52,6 @@ public final class Ranking {
         }
     }
 
-    /** Finds the slot of a key in the store. A ranking of windows adds its window to the key. */
-    public interface Slots {
-        int of(byte[] key, int at, int length);
-    }
-
     /** Holds the new row of a change, or the old row of a deletion. */
     public record Change(RankedRow row, boolean isDeletion) {}
 
@@ -76,10 +71,24 @@ public final class Ranking {
         return new Change(new RankedRow(rows.toArray(codec, buffer), rows.get()), isDeletion);
     }
 
-    /** Applies a change to a group. Returns true if the top has changed; the caller must then call {@link #top}. */
-    public boolean update(Change change, Field serializedGroup, Slots slotsOfGroup) {
-        store.select(serializedGroup, slotsOfGroup);
-        boolean isReordered = loadGroup();
+    /** Lets the windows before a start expire. Returns true if that start has advanced. Only for a ranking of windows. */
+    public boolean closeBefore(long firstOpenMs) {
+        return store.closeBefore(firstOpenMs);
+    }
+
+    /** Must be called at the beginning of each commit. */
+    public void flush() {
+        store.flush();
+    }
+
+    /**
+     * Applies a change to a group. Returns true if the top has changed; the caller must then call {@link #top}.
+     *
+     * @param startMs the start of the group's window, or 0 if it has none
+     */
+    public boolean update(Change change, Field serializedGroup, long startMs) {
+        summary = requireNonNullElse(store.select(serializedGroup, startMs), EMPTY);
+        boolean isReordered = summary.run() != run && summary.size() > 0 && checkOrder();
         RankedRow row = change.row;
         int index = store.indexOf(row);
         RankedRow old = index == RankingStore.ABSENT ? null : store.row(index);
@@ -128,14 +137,10 @@ public final class Ranking {
         putSummary(new Summary(size, run, summary.checksumOfTop(), summary.last()));
     }
 
-    /** Reads the summary of the group. Returns true if an earlier run has given the same rows another top. */
-    private boolean loadGroup() {
-        Summary stored = requireNonNullElse(store.summary(), EMPTY);
-        summary = stored;
+    /** Checks a group of an earlier run. Returns true if that run has given the same rows another top. */
+    private boolean checkOrder() {
+        Summary stored = summary;
         int size = stored.size();
-        if (stored.run() == run || size == 0) {
-            return false;
-        }
         if (IntStream.range(1, Math.min(size, CHECKED_ROWS))
                 .anyMatch(index -> compare(store.row(index), store.row(parentOf(index))) < 0)) {
             // A sorted array is a heap.

@@ -8,18 +8,16 @@ import io.splashdam.streams.engine.operator.Row;
 public final class TableTop implements Operator {
     private final TableState state;
     private final Ranking ranking;
-    private final Ranking.Slots slots;
 
     public TableTop(OperatorContext context, AggregateStore store, TableRequirements requirements, Ranking.Spec spec) {
         this.state = new TableState(context, store, requirements);
         this.ranking = new Ranking(context, spec);
-        this.slots = context.store(spec.store())::slot;
     }
 
     @Override
     public void process(Row in) {
         int slot = state.slot(in, false);
-        if (slot != TableState.DROPPED && ranking.update(ranking.read(in), state.copyOfKey(slot), slots)) {
+        if (slot != TableState.DROPPED && ranking.update(ranking.read(in), state.copyOfKey(slot), 0)) {
             long timestampMs = Math.max(in.timestampMs(), state.timestampMs(slot, 0));
             state.update(slot, in, ranking.top(), state.oldValue(slot, null), timestampMs);
         }
@@ -27,6 +25,7 @@ public final class TableTop implements Operator {
 
     @Override
     public void flush() {
+        ranking.flush();
         state.flush();
     }
 }

@@ -39,9 +39,7 @@ public final class WindowAggregate implements Operator {
     private final @Nullable ClosedWindowEmitter closed;
 
     /** Null unless the records are rows of windows, which are ranked. */
-    private @Nullable Top top;
-
-    private record Top(Ranking ranking, RawWindowStore rows) {}
+    private @Nullable Ranking ranking;
 
     /**
      * Represents the user's function. Returns the new aggregate after one more record. {@code value} may be null;
@@ -111,11 +109,8 @@ public final class WindowAggregate implements Operator {
     public static OperatorFactory ranking(
             AggregateStore store, Windows<?> windows, WindowedChanges changes, Ranking.Spec spec) {
         return context -> {
-            RawWindowStore rows = new RawWindowStore(context.store(spec.store()));
-            // The rows expire by the time of this operator only.
-            rows.useWatermarks();
             WindowAggregate operator = new WindowAggregate(context, store, windows, changes, null);
-            operator.top = new Top(new Ranking(context, spec), rows);
+            operator.ranking = new Ranking(context, spec);
             return operator;
         };
     }
@@ -135,8 +130,8 @@ public final class WindowAggregate implements Operator {
     }
 
     private void aggregate(Row in) {
-        if (top != null) {
-            rank(in, top);
+        if (ranking != null) {
+            rank(in, ranking);
             return;
         }
         int count = slots.find(in, null);
@@ -145,16 +140,14 @@ public final class WindowAggregate implements Operator {
         }
     }
 
-    private void rank(Row in, Top into) {
+    private void rank(Row in, Ranking into) {
         // A later suppress learns only from a result that a window has closed.
-        boolean hasClosed = slots.firstOpenMs() > into.rows.streamTimeMs();
-        into.rows.advance(slots.firstOpenMs());
-        Ranking.Change change = into.ranking.read(in);
+        boolean hasClosed = into.closeBefore(slots.firstOpenMs());
+        Ranking.Change change = into.read(in);
         Window window = ((Windowed<?>) change.row().key()).window();
-        Ranking.Slots inWindow = (key, at, length) -> into.rows.slot(key, at, length, window.start());
-        if (slots.find(in, window) > 0 && (into.ranking.update(change, table.key(in), inWindow) || hasClosed)) {
+        if (slots.find(in, window) > 0 && (into.update(change, table.key(in), window.start()) || hasClosed)) {
             int slot = slots.slot(0);
-            put(in, slot, null, into.ranking.top(), table.oldValue(slot, null));
+            put(in, slot, null, into.top(), table.oldValue(slot, null));
         }
     }
 
@@ -224,8 +217,8 @@ public final class WindowAggregate implements Operator {
 
     @Override
     public void flush() {
-        if (top != null) {
-            top.rows.storeStreamTime();
+        if (ranking != null) {
+            ranking.flush();
         }
         slots.keepTime();
         table.flush();
