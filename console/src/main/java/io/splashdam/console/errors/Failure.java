@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param step the {@code retry} or the application that takes the letter back, or empty
  * @param task the partition of the task that has run this retry
  * @param refusal why the application cannot take the letter back, or empty
+ * @param recipient the value of {@link #FOR} in a copy of the record, or empty if the letter does not name its reader
  */
 record Failure(
         String exception,
@@ -33,7 +34,8 @@ record Failure(
         long offset,
         String step,
         int task,
-        String refusal) {
+        String refusal,
+        String recipient) {
     private static final String STREAMS = "__streams.errors.";
     private static final String CONNECT = "__connect.errors.";
     private static final String RETRY = "splashdam.retry.";
@@ -50,11 +52,16 @@ record Failure(
 
     static final String TO = REPLAY + "to";
 
-    /** Names the replay topic, as {@code NAME/ID}, of the application that could not read a record. A reset changes the id. */
+    /** Names the replay topic, as {@code NAME/ID}, of the application whose input table has failed. A reset changes the id. */
     static final String READER = REPLAY + "reader";
 
+    /** Names the only reader of a copy: the group of a sink, or {@link #TABLES}. The engine knows this name too. */
+    static final String FOR = REPLAY + "for";
+
+    static final String TABLES = "tables";
+
     private static final String OBSTACLE = REPLAY + "obstacle";
-    private static final Set<String> OF_REPLAYS = Set.of(STEP, TO, OBSTACLE);
+    private static final Set<String> OF_REPLAYS = Set.of(STEP, TO, READER, OBSTACLE);
     private static final Pattern APPLICATION =
             Pattern.compile("([\\w.-]+" + ApplicationReplay.STEP_SUFFIX + ")" + StepReplay.TOPIC_SUFFIX + "/.*");
 
@@ -97,7 +104,8 @@ record Failure(
                 number(texts.getOrDefault(prefix + "offset", "")),
                 hasStep ? step.group(1) : application.matches() ? application.group(1) : "",
                 hasStep ? Integer.parseInt(step.group(2)) : -1,
-                texts.getOrDefault(OBSTACLE, ""));
+                texts.getOrDefault(OBSTACLE, ""),
+                texts.containsKey(READER) ? TABLES : texts.getOrDefault(prefix + "group", ""));
     }
 
     private static @Nullable UUID id(String text) {

@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param originalTopicId null unless the letter says which of the topics with that name has had its record
  * @param originalPartition that of the original record, or of the task if the letter enters a step again
+ * @param recipient see {@link Failure#recipient}
  */
 record Letter(
         Position position,
@@ -15,14 +16,15 @@ record Letter(
         Cause cause,
         @Nullable UUID originalTopicId,
         int originalPartition,
-        long originalOffset) {
-    /** Identifies the record that has failed. Several dead letters can have the same one. */
-    record Origin(String topic, @Nullable UUID topicId, int partition, long offset) {}
+        long originalOffset,
+        String recipient) {
+    /** Identifies the record that has failed, and who gets its replay. Several dead letters can have the same one. */
+    record Origin(String topic, @Nullable UUID topicId, int partition, long offset, String recipient) {}
 
     /** A step may have received several records for one original, so each of its letters stands for itself. */
-    Origin origin() {
+    Origin origin(String ofReplay) {
         return cause.step().isEmpty()
-                ? new Origin(cause.topic(), originalTopicId, originalPartition, originalOffset)
-                : new Origin("", null, position.partition(), position.offset());
+                ? new Origin(cause.topic(), originalTopicId, originalPartition, originalOffset, ofReplay)
+                : new Origin("", null, position.partition(), position.offset(), "");
     }
 }

@@ -158,6 +158,7 @@ final class LetterIndex {
                 causes.computeIfAbsent(cause, first -> first),
                 failure == null ? null : failure.topicId(),
                 failure == null ? -1 : cause.step().isEmpty() ? failure.partition() : failure.task(),
-                failure == null ? -1 : failure.offset()));
+                failure == null ? -1 : failure.offset(),
+                failure == null ? "" : failure.recipient()));
     }
 }

@@ -50,6 +50,12 @@ abstract class Replay {
     /** Returns the record that replays a letter, or the result of {@link #refuse} or {@link #leaveUnverified}. */
     abstract @Nullable NewRecord prepare(Letter letter, NewRecord dead);
 
+    /** Returns the only reader of the target that takes the replay of a letter, or an empty text if all do. */
+    String recipient(Letter letter) {
+        // Compaction removes the original, so a reader that passed over the copy could miss both.
+        return limits.isCompacted() ? "" : letter.recipient();
+    }
+
     void run(List<Letter> selected, LedgerTransaction transaction) {
         BooleanSupplier hasTime = Readers.timer(MAX_MS);
         for (Letter letter : selected) {
@@ -60,7 +66,7 @@ abstract class Replay {
             NewRecord record = covers(letter) ? null : recordOf(letter);
             if (record != null) {
                 transaction.append(target.name(), partition(letter), record);
-                written.add(letter.origin());
+                written.add(letter.origin(recipient(letter)));
                 int size = record.toBatch().remaining();
                 bytes += size;
                 user.charge(QuotaType.PRODUCE, size);
@@ -70,7 +76,7 @@ abstract class Replay {
 
     /** Returns whether the original record of a letter has been replayed, possibly for another letter. */
     boolean covers(Letter letter) {
-        return written.contains(letter.origin());
+        return written.contains(letter.origin(recipient(letter))) || written.contains(letter.origin(""));
     }
 
     Handled result(int count) {

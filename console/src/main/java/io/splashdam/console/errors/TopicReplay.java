@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.splashdam.broker.cluster.TopicImage;
 import io.splashdam.broker.migration.RenamedHeaders;
 import io.splashdam.broker.quota.QuotaType;
+import io.splashdam.broker.record.RecordHeader;
 import io.splashdam.broker.record.RecordView;
 import io.splashdam.broker.record.RowBlock;
 import io.splashdam.console.http.User;
@@ -13,6 +14,7 @@ import io.splashdam.console.read.BlockRows;
 import io.splashdam.console.read.Outcome;
 import io.splashdam.console.read.TopicReader;
 import io.splashdam.console.read.Topics;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -74,7 +76,17 @@ final class TopicReplay extends Replay {
                 original == null || original.timestampMs() < 0 ? topics.nowMs() : original.timestampMs(),
                 dead.key(),
                 value(dead),
-                original == null ? Failure.withoutOwn(dead.headers()) : original.headers());
+                addressed(original == null ? Failure.withoutOwn(dead.headers()) : original.headers(), letter));
+    }
+
+    private List<RecordHeader> addressed(List<RecordHeader> headers, Letter letter) {
+        List<RecordHeader> all = new ArrayList<>(headers);
+        // The original may be a copy itself.
+        all.removeIf(header -> header.key().equals(Failure.FOR));
+        if (!recipient(letter).isEmpty()) {
+            all.add(new RecordHeader(Failure.FOR, recipient(letter).getBytes(UTF_8)));
+        }
+        return all;
     }
 
     /** A recalculation creates a topic again. An equal record at the same offset may then have been written to the target. */
@@ -98,15 +110,16 @@ final class TopicReplay extends Replay {
     }
 
     private boolean isReplaced(Letter letter, NewRecord dead) {
-        if (dead.key() == null
+        boolean keepsLastRow = letter.recipient().equals(Failure.TABLES)
                 || dead.headers().stream()
                         .map(header -> RenamedHeaders.presentName(header.key()))
-                        .noneMatch(Failure.UPSERT::equals)) {
+                        .anyMatch(Failure.UPSERT::equals);
+        if (dead.key() == null || !keepsLastRow) {
             return false;
         }
         int partition = letter.originalPartition();
         long from = Math.max(originals.start(partition), isOfEarlierTopic(letter) ? 0 : letter.originalOffset() + 1);
-        var search = new KeySearch(dead.key());
+        var search = new KeySearch(dead.key(), letter.recipient().getBytes(UTF_8));
         originals.read(partition, from, originals.stableEnd(partition), search);
         return search.isFound;
     }
@@ -148,18 +161,27 @@ final class TopicReplay extends Replay {
         return Arrays.equals(a.key(), b.key()) && Arrays.equals(a.value(), b.value());
     }
 
-    /** Reads until it finds a committed record with a key. */
+    /** Reads until it finds a committed record with a key, other than a copy for another reader. */
     private static final class KeySearch implements TopicReader.Visitor {
         private final byte[] key;
+        private final byte[] reader;
         private boolean isFound;
 
-        KeySearch(byte[] key) {
+        KeySearch(byte[] key, byte[] reader) {
             this.key = key;
+            this.reader = reader;
         }
 
         @Override
         public void onRecord(RecordView record, Outcome outcome) {
-            isFound |= !outcome.isUncommitted() && Arrays.equals(record.keyCopy(), key);
+            isFound |= !outcome.isUncommitted() && Arrays.equals(record.keyCopy(), key) && !isForOtherReader(record);
+        }
+
+        private boolean isForOtherReader(RecordView record) {
+            return record.headerCount() <= NewRecord.MAX_HEADERS
+                    && record.headers().stream()
+                            .anyMatch(header ->
+                                    header.key().equals(Failure.FOR) && !Arrays.equals(header.value(), reader));
         }
 
         @Override

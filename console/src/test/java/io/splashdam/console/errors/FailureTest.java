@@ -15,12 +15,12 @@ class FailureTest {
     @Test
     void theStatusOfAResponseIsAPartOfTheError() {
         var failure = new Failure(
-                "", "https://shop.example answered 422 order 17 is unknown", "orders", null, 0, 7, "", -1, "");
+                "", "https://shop.example answered 422 order 17 is unknown", "orders", null, 0, 7, "", -1, "", "");
 
         assertThat(failure.pattern()).isEqualTo("https://shop.example answered 422 order … is unknown");
     }
 
     private static String obstacle(Class<?> exception) {
-        return new Failure(exception.getName(), "", "orders", null, 0, 7, "", -1, "").obstacle();
+        return new Failure(exception.getName(), "", "orders", null, 0, 7, "", -1, "", "").obstacle();
     }
 }

@@ -70,7 +70,7 @@ class OtherWritersIT {
                     HttpSink.single(
                             URI.create("http://127.0.0.1:" + target.getAddress().getPort())),
                     ConnectSettings.parse(Map.of("errors.tolerance", "all", DEAD_LETTERS, "dead")));
-            replay("answered");
+            replay("answered", "trace, splashdam.replay.for");
         } finally {
             target.stop(0);
         }
@@ -141,11 +141,11 @@ class OtherWritersIT {
                 "dead"));
         try (var application = new KafkaStreams(builder.build(), settings)) {
             application.start();
-            replay("by zero");
+            replay("by zero", "trace");
         }
     }
 
-    private void replay(String error) {
+    private void replay(String error, String headers) {
         Map<String, Object> selection = ErrorsIT.select(api, 1);
         assertThat(api.get("errors")
                         .json()
@@ -153,7 +153,7 @@ class OtherWritersIT {
                         .asString())
                 .contains(error);
         api.post("errors/dead/replay", selection).json();
-        assertThat(Records.read(node, "orders", 0)).containsExactly("k={}[trace]", "k={}[trace]");
+        assertThat(Records.read(node, "orders", 0)).containsExactly("k={}[trace]", "k={}[" + headers + "]");
         await().atMost(Duration.ofMinutes(1)).until(() -> attempts.get() == 2);
     }
 }

@@ -302,7 +302,7 @@ class PipelineLettersIT {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void aRecalculationDoesNotLetAnUnreadableRecordCountTwice(boolean isReadable) throws Exception {
+    void aRecalculationDoesNotLetAnUnreadableRowCountTwice(boolean isReadable) throws Exception {
         List<String> received = new CopyOnWriteArrayList<>();
         HttpServer server = refusingRefunds(received);
         Serde<String> amounts = Serdes.serdeFrom(new StringSerializer(), (_, bytes) -> {
@@ -314,7 +314,8 @@ class PipelineLettersIT {
                 .topic("orders", 1)
                 .application(
                         "amounts",
-                        builder -> builder.stream("orders", Consumed.with(Serdes.String(), amounts))
+                        builder -> builder.table("orders", Consumed.with(Serdes.String(), amounts))
+                                .toStream()
                                 .to("amounts"))
                 .set("deserialization.exception.handler", "continue")
                 .set("errors.dead.letter.queue.topic.name", LETTERS)

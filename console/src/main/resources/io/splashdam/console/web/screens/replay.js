@@ -65,10 +65,11 @@ function Consequences({ topic, unverified, groups, hiddenGroups, compacted }) {
     <p>Each record is appended once to its original partition of <b>${topic}</b>, with its key and headers.
       ${unverified ? ' If its original has been deleted, it gets the current time.' : ' It keeps its timestamp, so a window that has closed drops it as late.'}</p>
     <p class="notice ${readers.length > 1 ? 'slow' : ''}">
-      ${readers.length ? html`All readers of ${topic} receive it again: <b>${readers.join(', ')}</b>.`
+      ${readers.length ? html`These readers of ${topic} can receive it again: <b>${readers.join(', ')}</b>.`
         : `No group is known to read ${topic}.`}
     </p>
-    <p>The whole topology processes it again. Operators and branches that had succeeded with it repeat their results.</p>
+    <p>If one of Splashdam's sinks or tables has failed, its other sinks and streams pass over the record, unless the topic is compacted.</p>
+    <p>A topology that takes the record processes it from its source. Operators and branches that had succeeded with it repeat their results.</p>
     ${compacted && html`<p class="notice slow">The topic is compacted, so the record replaces any newer value of its key.</p>`}
     ${unverified && html`<p class="notice slow">
       After a retry or a join, a dead letter may hold an intermediate result. Make sure that these records are valid input for ${topic}, and that their results are missing.

@@ -38,7 +38,7 @@ final class LetterActions {
                 names = "--replay",
                 paramLabel = "TOPIC",
                 description =
-                        "Pass the letters to the steps that have failed. Unreadable records, and those of sinks, are appended to their topics.")
+                        "Pass the letters to the steps that have failed. Those of input tables and sinks are appended to their topics.")
         @Nullable
         String replay;
 
@@ -177,8 +177,9 @@ final class LetterActions {
         warn(rows.isEmpty() ? whenEmpty : "");
         if (action.replay != null) {
             warn(
-                    "All readers of a topic receive its letters again; in an application or a retry, only the failed step does. The letters keep their"
-                            + " timestamps, so they are late for windows that have closed.");
+                    "Only the step, table or sink that has failed gets a letter. If it is replayed to a topic, Kafka's clients get it too,"
+                            + " and so do all readers if that topic is compacted or another program has written the letter."
+                            + " The letters keep their timestamps, so they are late for windows that have closed.");
         }
         warn(action.isListing ? "" : "Nothing has been changed. Add --execute.");
     }

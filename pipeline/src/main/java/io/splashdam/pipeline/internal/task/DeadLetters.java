@@ -70,18 +70,26 @@ final class DeadLetters {
     /**
      * Handles a record that a sink has rejected.
      *
+     * @param group names the sink, so that no other reader gets the replay
      * @param topicId tells its offset from those of other topics with the same name
      * @param line the {@link LineHeader} that the record had in its topic
      * @param upserts true if the sink keeps only the last record of each row. A replay must then not follow a newer one
      * @throws BadRecordException if bad records stop the connector
      */
     void reject(
-            Outputs outputs, SinkRecord record, String topicId, @Nullable Header line, String reason, boolean upserts) {
+            Outputs outputs,
+            String group,
+            SinkRecord record,
+            String topicId,
+            @Nullable Header line,
+            String reason,
+            boolean upserts) {
         List<Header> headers = new ArrayList<>(record.headers());
         headers.add(header("topic", record.partition().topic()));
         headers.add(header("topic.id", topicId));
         headers.add(header("partition", Integer.toString(record.partition().partition())));
         headers.add(header("offset", Long.toString(record.offset())));
+        headers.add(header("group", group));
         if (upserts) {
             headers.add(header("upsert", "true"));
         }

@@ -21,6 +21,11 @@ sealed interface SinkJob permits SinkContinuation, SinkReplacement {
     /** Returns the offsets of a partition that the sink does not write. */
     OmittedOffsets omitted(TopicPartition partition);
 
+    /** Returns true if the sink gets the copy at this offset, which replays one of its dead letters. */
+    default boolean takesCopy(TopicPartition partition, long offset) {
+        return true;
+    }
+
     /** Called before the sink gets the records before these offsets. */
     void beforeWrite(Map<TopicPartition, Long> nextOffsets);
 

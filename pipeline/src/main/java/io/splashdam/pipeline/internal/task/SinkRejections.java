@@ -27,6 +27,7 @@ final class SinkRejections {
     private static final Logger log = EscapingLogger.of(SinkTask.class);
 
     private final String name;
+    private final String group;
     private final DeadLetters deadLetters;
     private final PendingRecords pending;
     private final Supplier<Withdrawal> withdrawal;
@@ -43,8 +44,14 @@ final class SinkRejections {
         }
     }
 
-    SinkRejections(String name, DeadLetters deadLetters, PendingRecords pending, Supplier<Withdrawal> withdrawal) {
+    SinkRejections(
+            String name,
+            String group,
+            DeadLetters deadLetters,
+            PendingRecords pending,
+            Supplier<Withdrawal> withdrawal) {
         this.name = name;
+        this.group = group;
         this.deadLetters = deadLetters;
         this.pending = pending;
         this.withdrawal = withdrawal;
@@ -85,7 +92,7 @@ final class SinkRejections {
             if (reason != null && !withdrawal.get().includes(record, topicId)) {
                 Header line = LineHeader.find(pending.allHeaders(record));
                 try {
-                    deadLetters.reject(commit, record, topicId, line, reason, isIdempotent);
+                    deadLetters.reject(commit, group, record, topicId, line, reason, isIdempotent);
                 } catch (BadRecordException e) {
                     pausedAt.put(Place.of(record), reason);
                     throw e;

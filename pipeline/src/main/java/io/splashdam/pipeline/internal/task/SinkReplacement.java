@@ -66,6 +66,12 @@ final class SinkReplacement implements SinkJob {
         return OmittedOffsets.NONE;
     }
 
+    /** The original of an earlier copy is read again, and is either written or gets a new dead letter. */
+    @Override
+    public boolean takesCopy(TopicPartition partition, long offset) {
+        return offset >= endOffsets.getOrDefault(partition, 0L);
+    }
+
     @Override
     public void beforeWrite(Map<TopicPartition, Long> offsets) {}
 

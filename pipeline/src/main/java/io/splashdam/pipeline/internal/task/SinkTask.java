@@ -81,7 +81,11 @@ public final class SinkTask extends ConnectorTask {
         this.pending = new PendingRecords(settings.commitBytes(false));
         this.schedule = new WriteSchedule(settings, pending, clock);
         this.rejections = new SinkRejections(
-                name, new DeadLetters("sink", this), pending, () -> open(input).withdrawal());
+                name,
+                group,
+                new DeadLetters("sink", this),
+                pending,
+                () -> open(input).withdrawal());
         this.completion = new SinkCompletion(this::wakeUp);
     }
 
@@ -216,7 +220,9 @@ public final class SinkTask extends ConnectorTask {
         OffsetRanges withdrawn = open(input).skipped(batch.partition());
         OmittedOffsets omitted = open(job).omitted(batch.partition());
         for (int row = 0; row < batch.count() && batch.offset(row) < end; row++) {
-            if (withdrawn.contains(batch.offset(row)) || isOmitted(omitted, batch.partition(), batch.offset(row))) {
+            if (withdrawn.contains(batch.offset(row))
+                    || isOmitted(omitted, batch.partition(), batch.offset(row))
+                    || isNeedlessCopy(batch, row)) {
                 continue;
             }
             pending.add(batch, row, topicId);
@@ -227,6 +233,12 @@ public final class SinkTask extends ConnectorTask {
             }
         }
         pending.advance(batch.partition(), end);
+    }
+
+    private boolean isNeedlessCopy(SourceBatch batch, int row) {
+        String recipient = batch.recipient(row);
+        return recipient != null
+                && !(recipient.equals(group) && open(job).takesCopy(batch.partition(), batch.offset(row)));
     }
 
     private boolean isOmitted(OmittedOffsets omitted, TopicPartition partition, long offset) {

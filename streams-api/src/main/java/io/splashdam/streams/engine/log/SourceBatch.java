@@ -4,6 +4,8 @@ import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.engine.operator.RecordBatch;
 import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.serde.StandardCodecs;
+import io.splashdam.streams.engine.source.RecipientHeader;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Holds records of one partition as they were read by a source.
@@ -123,5 +125,11 @@ public final class SourceBatch {
     /** Returns the size of the records in bytes, as reported by the source. */
     public long bytes() {
         return bytes;
+    }
+
+    /** Returns the only reader that takes a record, or null if all do. See {@link RecipientHeader}. */
+    public @Nullable String recipient(int index) {
+        RecordBatch records = records();
+        return records.hasOtherHeaders(index) ? RecipientHeader.find(records.otherHeaders(index)) : null;
     }
 }

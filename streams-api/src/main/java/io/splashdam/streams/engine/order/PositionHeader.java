@@ -3,6 +3,7 @@ package io.splashdam.streams.engine.order;
 import io.splashdam.broker.record.RowBlock;
 import io.splashdam.state.ByteSink;
 import io.splashdam.streams.engine.source.LineHeader;
+import io.splashdam.streams.engine.source.RecipientHeader;
 import io.splashdam.streams.engine.watermark.HeldTimes;
 import io.splashdam.streams.engine.watermark.WatermarkInput;
 import java.nio.BufferUnderflowException;
@@ -91,7 +92,7 @@ public final class PositionHeader {
         return all;
     }
 
-    /** Returns the headers without that of a position, a {@link WriterHeader} and a {@link LineHeader}. */
+    /** Returns the headers without that of a position, a {@link WriterHeader}, a {@link LineHeader} and a {@link RecipientHeader}. */
     public static List<Header> remove(List<Header> headers) {
         int hidden = 0;
         for (int i = 0; i < headers.size(); i++) {
@@ -106,7 +107,7 @@ public final class PositionHeader {
     }
 
     private static boolean isHidden(Header header) {
-        return isOwn(header) || LineHeader.KEY.equals(header.key());
+        return isOwn(header) || LineHeader.KEY.equals(header.key()) || RecipientHeader.KEY.equals(header.key());
     }
 
     /** Reads the timed position of a record, and returns its writer. Returns {@link #NO_WRITER} if it has no valid header. */

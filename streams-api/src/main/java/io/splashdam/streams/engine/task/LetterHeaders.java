@@ -15,7 +15,7 @@ public final class LetterHeaders {
     /** The name and the id of that topic, as {@code NAME/ID}. A reset changes the id. */
     public static final String TO = PREFIX + "to";
 
-    /** Has the value of {@link #TO} in a letter that a replay appends to its original topic. */
+    /** Has the value of {@link #TO} in the letter of an input table, which a replay appends to its original topic. */
     static final String READER = PREFIX + "reader";
 
     /** A {@link LetterEntry}. */

@@ -115,15 +115,15 @@ final class LetterWriter {
                 : enteringAtStep(letter, path, in, origin);
     }
 
-    /** An unreadable record has to be repaired for all readers, and a table is restored from its topic. */
+    /** A table can be restored from its topic, so the row has to be there. */
     private boolean belongsInItsTopic(LetterPath path, Origin origin) {
         return origin.hasRecord()
                 && path.nodes().getFirst() instanceof SourceNode source
                 && source.asDeclared().topics().stream().noneMatch(topology::isRepartition)
-                && (path.nodes().size() == 1 || stage.isReadAsTable(source));
+                && topology.isReadAsTable(stage, source);
     }
 
-    /** Lets the console notice that the application has been reset since, and may have processed the record. */
+    /** Marks the letter of a table. The console also sees from this whether the application has been reset since. */
     private ProducerRecord<byte[], byte[]> withReader(ProducerRecord<byte[], byte[]> letter) {
         String id = Objects.requireNonNull(environment.replayTopicId()).apply(letter.topic());
         if (!id.isEmpty()) {

@@ -374,6 +374,9 @@ public final class TaskBuilder {
                 processors,
                 node -> barrier(stages.of(source.name()), stages.of(node)));
         input.setTopic(topic);
+        if (topology.isReadAsTable(subTopology, source)) {
+            input.readAsTable();
+        }
         if (topology.isInserted(topic)) {
             input.takeOrigins(position::onCarried);
         }

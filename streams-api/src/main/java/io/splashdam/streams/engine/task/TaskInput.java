@@ -28,6 +28,7 @@ import io.splashdam.streams.engine.order.Sequencer;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.serde.TimeReader;
 import io.splashdam.streams.engine.source.LineHeader;
+import io.splashdam.streams.engine.source.RecipientHeader;
 import io.splashdam.streams.engine.topology.KeyRoute;
 import io.splashdam.streams.engine.topology.Profile;
 import io.splashdam.streams.engine.topology.SourceNode;
@@ -81,6 +82,11 @@ public final class TaskInput {
 
     /** The reason why {@link #next} cannot be processed. It is reported when it is that record's turn. */
     private @Nullable Exception failure;
+
+    /** True if the record that has been read replays the dead letter of another reader. */
+    private boolean isForOtherReader;
+
+    private boolean isTable;
 
     /** True if the value of the last processed or scanned record was deserialized. */
     private boolean hasReadValue;
@@ -140,6 +146,11 @@ public final class TaskInput {
     /** Names the topic in the origins of the records. */
     void setTopic(String topic) {
         origin.setSource(topic);
+    }
+
+    /** Accepts the copies that replay the dead letters of tables. */
+    void readAsTable() {
+        isTable = true;
     }
 
     /** Gives each record an {@linkplain RecordIds id}. That of a repartitioned record comes from its writer. */
@@ -305,6 +316,7 @@ public final class TaskInput {
      * @param headers may be null if the record has none
      */
     private void begin(long timestampMs, @Nullable List<Header> headers) {
+        isForOtherReader = headers != null && namesOtherReader(headers);
         origin.setLine(headers == null ? null : LineHeader.find(headers));
         raw.reuse(timestampMs, headers == null ? List.of() : PositionHeader.remove(headers), origin);
         if (isRepartition) {
@@ -322,6 +334,11 @@ public final class TaskInput {
             }
             raw.setHeaders(RecordIds.without(raw.headers()));
         }
+    }
+
+    private boolean namesOtherReader(List<Header> headers) {
+        String recipient = RecipientHeader.find(headers);
+        return recipient != null && !(isTable && recipient.equals(RecipientHeader.TABLES));
     }
 
     /** Serdes and timestamp extractors are functions of the application. */
@@ -345,7 +362,7 @@ public final class TaskInput {
 
     /** Returns {@link RecordDecoder#decode} for the record that has been read. */
     private @Nullable Row prepare() {
-        return decoder.decode(raw, format, origin, partitionTimeMs);
+        return isForOtherReader ? null : decoder.decode(raw, format, origin, partitionTimeMs);
     }
 
     /**
@@ -390,6 +407,7 @@ public final class TaskInput {
         raw.key().wrap(bytes.key().bytes(), bytes.key().at(), bytes.key().length(), format.key());
         raw.value()
                 .wrap(bytes.value().bytes(), bytes.value().at(), bytes.value().length(), format.value());
+        isForOtherReader = namesOtherReader(bytes.headers());
         origin.setLine(LineHeader.find(bytes.headers()));
         raw.reuse(
                 bytes.timestampMs(),
@@ -448,6 +466,9 @@ public final class TaskInput {
 
     /** Returns false if the record has been dropped. */
     private boolean forward() {
+        if (isForOtherReader) {
+            return false;
+        }
         if (origin.isFirstRow() && inputValues != null && format.hasValues()) {
             inputValues.expectColumns(raw.value(), format.value(), origin);
         }
