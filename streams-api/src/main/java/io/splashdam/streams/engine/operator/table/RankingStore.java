@@ -268,8 +268,11 @@ final class RankingStore {
     }
 
     private void set(Entry entry, @Nullable Object value) {
+        int earlierBytes = entry.rowBytes;
         hold(entry, value);
-        if (!entry.isChanged) {
+        if (entry.isChanged) {
+            countChanged(entry.rowBytes - earlierBytes);
+        } else {
             onChanged(entry);
         }
     }
@@ -287,6 +290,11 @@ final class RankingStore {
         heapBytes += addedBytes;
     }
 
+    private void countChanged(long addedBytes) {
+        group.changedBytes += addedBytes;
+        changedBytes += addedBytes;
+    }
+
     private void onChanged(Entry entry) {
         if (group.changed.isEmpty()) {
             changedGroups.add(group);
@@ -294,8 +302,7 @@ final class RankingStore {
         entry.isChanged = true;
         group.changed.add(entry);
         int keyBytes = group.key.length + (entry.key instanceof BytesKey rowKey ? rowKey.length() : 0);
-        group.changedBytes += ENTRY_BYTES + keyBytes + entry.rowBytes;
-        changedBytes += ENTRY_BYTES + keyBytes + entry.rowBytes;
+        countChanged(ENTRY_BYTES + keyBytes + entry.rowBytes);
         if (!isFlushDue) {
             // A commit may skip the flush of an operator whose stores are unchanged.
             isFlushDue = true;
