@@ -115,6 +115,14 @@ class PipelineOperatorsTest {
     }
 
     @Test
+    void shortIdsAreRememberedAfterALongOne() {
+        in.deduplicate((_, value) -> value, Duration.ofHours(1)).to("out");
+        String longId = "x".repeat(100);
+        Stream.of("a", longId, "a", longId, "b", "b").forEach(id -> pipe("k", id, 0));
+        assertThat(out()).containsExactly("a", longId, "b");
+    }
+
+    @Test
     void stateExpires() {
         in.deduplicate(Duration.ofMinutes(1), Held.as("seen"))
                 .groupByKey()

@@ -14,12 +14,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Adds the digest of a record's id as its last header, with which the record reaches the {@link Deduplicate} that owns this id.
- * The digest is calculated when the header is read. The record keeps its key and its value. Owned by the task's thread.
+ * The digest of a short id is calculated when the header is read. The record keeps its key and its value. Owned by the task's thread.
  */
 public final class IdHeader implements StatelessOperator {
     private static final String KEY = "_sdi";
 
-    /** Longer ids would take much more memory than their digests while they wait for a commit. */
+    /** Longer ids would take much more memory than their digests while they wait in an exchange, or for a commit. */
     private static final int MAX_UNHASHED_BYTES = 64;
 
     private final Output output;
@@ -86,14 +86,17 @@ public final class IdHeader implements StatelessOperator {
     }
 
     private Header headerOf(byte @Nullable [] bytes) {
-        return bytes != null && isHashed ? new Unhashed(bytes) : new RecordHeader(KEY, bytes);
+        if (bytes == null || !isHashed) {
+            return new RecordHeader(KEY, bytes);
+        }
+        return bytes.length <= MAX_UNHASHED_BYTES
+                ? new Unhashed(bytes)
+                : new RecordHeader(KEY, IdDigest.hash(bytes, 0, bytes.length));
     }
 
     /** Returns the bytes from which the digest of a record is calculated, or null if they are lost or too long to be kept. */
     static byte @Nullable [] unhashedOf(Row row) {
-        return row.headers().get(indexIn(row.headers())) instanceof Unhashed id && id.bytes.length <= MAX_UNHASHED_BYTES
-                ? id.bytes
-                : null;
+        return row.headers().get(indexIn(row.headers())) instanceof Unhashed id ? id.bytes : null;
     }
 
     /** Returns the digest of a record, or null if it has no id. */
