@@ -7,6 +7,9 @@ import io.splashdam.streams.kstream.Consumed;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.kafka.common.serialization.Serdes;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Test;
@@ -76,6 +79,36 @@ class ExchangeCallTest {
         regroup(new Shop("Oslo"), new Rounded(250));
 
         assertThat(values).containsExactly(new Shop("Oslo"), new Shop("Oslo"), new Rounded(200));
+    }
+
+    @Test
+    void recordsAreCollectedOnlyWhileTheirKeysMissTheCache() {
+        var builder = new StreamsBuilder().withTypes(ExchangeCallTest.class);
+        var waiting = new AtomicInteger();
+        var mostWaiting = new AtomicInteger();
+        builder.stream("in", Consumed.with(Serdes.String(), Serdes.String()))
+                .flatMap((_, prefix) -> IntStream.range(0, 5_000)
+                        .mapToObj(i -> KeyValue.pair(prefix.isEmpty() ? "cached" : prefix + i, ""))
+                        .toList())
+                .peek((_, _) -> mostWaiting.accumulateAndGet(waiting.incrementAndGet(), Math::max))
+                .groupByKey()
+                .aggregate(() -> 0L, (_, _, count) -> {
+                    waiting.decrementAndGet();
+                    return count + 1;
+                });
+        try (var driver = new TopologyTestDriver(builder.build(), null, null, 0, 100_000)) {
+            var input = driver.createInputTopic("in", new StringSerializer(), new StringSerializer());
+            Stream.of("a", "b", "c", "a", "b").forEach(prefix -> input.pipeInput("k", prefix));
+            assertThat(mostWaiting).hasValueGreaterThan(1);
+
+            input.pipeInput("k", "");
+            input.pipeInput("k", "");
+            mostWaiting.set(0);
+            input.pipeInput("k", "");
+
+            assertThat(mostWaiting).hasValue(1);
+            assertThat(waiting).hasValue(0);
+        }
     }
 
     /** Gives one row two values in turn, and collects what is added to its group and subtracted from it. */

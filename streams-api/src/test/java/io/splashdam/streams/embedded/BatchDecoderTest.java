@@ -8,16 +8,23 @@ import io.splashdam.broker.record.BatchDamage;
 import io.splashdam.broker.record.BatchView;
 import io.splashdam.broker.record.Compression;
 import io.splashdam.broker.record.RecordHeader;
+import io.splashdam.state.ByteSink;
 import io.splashdam.streams.engine.log.SourceBatch;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.RecordBatch;
 import io.splashdam.streams.engine.operator.Row;
+import io.splashdam.streams.engine.order.Position;
+import io.splashdam.streams.engine.order.PositionHeader;
+import io.splashdam.streams.engine.order.SnapshotHeader;
+import io.splashdam.streams.engine.order.TimedPosition;
 import io.splashdam.streams.engine.serde.StandardCodecs;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.IntStream;
+import org.apache.kafka.common.header.Header;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -146,6 +153,59 @@ class BatchDecoderTest {
                     .extracting(header -> header.key() + "=" + new String(header.value(), StandardCharsets.UTF_8))
                     .isEqualTo(headers.get(row));
         }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"NONE", "ZSTD"})
+    void positionsAndTheirWritersSurviveTheCopiesOfABatch(Compression compression) {
+        Header other = new org.apache.kafka.common.header.internals.RecordHeader("h", bytes("x"));
+        // The varints of the writers 200 and 264 differ only in their second byte.
+        List<List<Header>> headers = List.of(
+                positioned(List.of(), 200, 0),
+                positioned(List.of(), 200, 1),
+                positioned(List.of(), 264, 2),
+                positioned(List.of(other), 200, 3),
+                List.of(SnapshotHeader.of(5, false)),
+                List.of(),
+                List.of(),
+                positioned(List.of(), 264, 7),
+                List.of());
+        BatchBuilder builder = new BatchBuilder().compression(compression);
+        builder.begin(log);
+        headers.forEach(ofRecord -> builder.append(
+                0,
+                bytes(null),
+                bytes(null),
+                ofRecord.stream()
+                        .map(header -> new RecordHeader(header.key(), header.value()))
+                        .toList()));
+        var decoder = new BatchDecoder(PARTITION, 0);
+        decoder.setBatches(builder.build(), headers.size());
+        SourceBatch decoded = decoder.next();
+        var whole = new SourceBatch();
+        whole.copyFrom(decoded, 0);
+        var rowByRow = SourceBatch.from(PARTITION, 0, 0);
+        IntStream.range(0, headers.size()).forEach(row -> rowByRow.add(whole, row));
+
+        for (RecordBatch records : List.of(decoded.records(), whole.records(), rowByRow.records())) {
+            for (int row = 0; row < headers.size(); row++) {
+                var ofRow = new TimedPosition(new Position());
+                var ofHeaders = new TimedPosition(new Position());
+                assertThat(records.headers(row)).isEqualTo(headers.get(row));
+                assertThat(records.readPosition(row, 0, ofRow))
+                        .isEqualTo(PositionHeader.read(headers.get(row), 0, ofHeaders));
+                assertThat(ofRow.position()).isEqualByComparingTo(ofHeaders.position());
+            }
+            assertThat(IntStream.range(0, headers.size()).filter(records::hasOtherHeaders))
+                    .containsExactly(3, 4);
+            assertThat(IntStream.range(1, headers.size()).filter(records::continuesWriter))
+                    .containsExactly(1, 6);
+        }
+    }
+
+    private static List<Header> positioned(List<Header> others, long writer, long offset) {
+        var position = new TimedPosition(new Position().set(1_000, 1, offset));
+        return PositionHeader.add(others, writer, position, new ByteSink(0));
     }
 
     @Test
