@@ -158,7 +158,11 @@ final class StoreSegments {
      * watermarks determine it.
      */
     long segmentToPut(long timeMs) {
-        return timeMs == settledMs && settledSegment >= firstKept ? settledSegment : findSegmentToPut(timeMs);
+        if (timeMs != settledMs || settledSegment < firstKept) {
+            return findSegmentToPut(timeMs);
+        }
+        store.time().expectKept(timeMs);
+        return settledSegment;
     }
 
     private long findSegmentToPut(long timeMs) {
