@@ -54,7 +54,8 @@ import org.jspecify.annotations.Nullable;
  * followed, and each file is read once. A value in a folder such as {@code region=north} is percent-decoded.
  *
  * <p>When a feed compares two lines, the order of columns, the spelling of their names, empty fields and the field with
- * the file's name do not count. A line that lacks a column of a declared id is rejected. Without a declared id, a
+ * the file's name do not count. The ids {@code 0001} and {@code 1} are one id, whose other spelling is a correction.
+ * A line that lacks a column of a declared id is rejected. Without a declared id, a
  * single file that only grows may repeat any line. From the second file on, a column {@code id} is the id, unless a
  * line has lacked it or a file has repeated one of its values. If the lines have ids, the source stops at a line
  * without an id, and at an id that occurs twice in a file. Otherwise it stops at an overwritten file, and at a new file

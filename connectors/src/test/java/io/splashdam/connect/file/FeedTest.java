@@ -255,7 +255,33 @@ class FeedTest extends DataFilesFixture {
                 .asString()
                 .startsWith(
                         path("a")
-                                + " corrects 1 event (line 3 changes shop from s1 to s2, count from 2 to 3, cents from 1000 to 1500");
+                                + " corrects 1 event: line 3 changes shop from s1 to s2; line 3 changes count from 2 to 3; line 3 changes cents from 1000 to 1500");
+    }
+
+    @Test
+    void aQuestionShowsEachChangedColumn() throws IOException {
+        header = "id,start,hours";
+        runAll("a,03-12,1 b,03-12,1 c,03-12,1 d,03-12,1");
+        export("a,12.03.,1 b,12.03.,1 c,12.03.,1 d,12.03.,4");
+
+        assertThatThrownBy(() -> run(feed))
+                .hasMessageContainingAll(
+                        "corrects 4 events",
+                        "line 2 changes start from 03-12 to 12.03. (4 lines change this column)",
+                        "line 5 changes hours from 1 to 4");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, 0001, 1", "true, 0001, 1", "true, 0, 000"})
+    void anIdWithOtherLeadingZerosIsACorrection(boolean isRenamed, String id, String saved) throws IOException {
+        hasNewNames = isRenamed;
+        runAll("x / " + id + ",a");
+        export(saved + ",a");
+        assertThatThrownBy(() -> run(feed)).hasMessageContaining("changes id from " + id + " to " + saved);
+
+        reread(feed);
+
+        assertTopic("x " + saved);
     }
 
     @Test

@@ -43,6 +43,23 @@ class LateRowsTest extends DataFilesFixture {
         assertThat(topic().getLast()).contains("200");
     }
 
+    @Test
+    void anOlderCopyOfAFileRaisesAQuestion() throws IOException {
+        deliver("prices", 100, prices());
+        deliver("prices", 250, prices());
+        FileTime read = Files.getLastModifiedTime(path("in/prices"));
+        write("in/prices", "id,cents\ntea,100\n");
+        Files.setLastModifiedTime(path("in/prices"), FileTime.fromMillis(read.toMillis() - 60_000));
+        TestSource table = TestSource.of(prices()).asTable();
+
+        assertThatThrownBy(() -> run(table)).hasMessageContainingAll("prices is older than", "touch");
+        assertThat(topic().getLast()).contains("250");
+
+        Files.setLastModifiedTime(path("in/prices"), FileTime.fromMillis(read.toMillis() + 1));
+        run(table);
+        assertThat(topic().getLast()).contains("100");
+    }
+
     /** Reads the files as a table, or as events for a sink that upserts. */
     private TestSource rows(DataFiles feed, boolean isTable) {
         return isTable ? TestSource.of(feed).asTable() : TestSource.of(feed).withRepeats(Repeats.REPLACE);

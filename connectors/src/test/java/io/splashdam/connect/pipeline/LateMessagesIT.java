@@ -38,6 +38,7 @@ class LateMessagesIT extends SavedStateFixture {
 
             assertThat(log.text().lines().filter(line -> line.contains("WARN")))
                     .hasSize(2)
+                    .allMatch(line -> line.contains("stream time 1970-02-11T16:00"))
                     .allMatch(line -> line.contains("closed by an earlier run. To count them, use"));
         }
     }

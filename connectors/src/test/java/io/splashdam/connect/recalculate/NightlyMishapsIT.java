@@ -11,6 +11,7 @@ import io.splashdam.pipeline.Pipeline;
 import io.splashdam.pipeline.PipelineBuilder;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.RecalculateOptions;
+import io.splashdam.streams.LogCapture;
 import io.splashdam.streams.kstream.Consumed;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -159,6 +160,56 @@ class NightlyMishapsIT extends ShopFixture {
         Files.writeString(orders, "id,shop,cents,Paid Back,note\no1," + changed + "\n");
 
         assertThat(failure(program)).hasMessageContaining("corrects 1 event");
+    }
+
+    @Test
+    void adviceFitsTheColumnsAndIsOnlyInTheQuestion() throws Exception {
+        input.addMany("march", 2);
+        run(fed(SHOP));
+        input.correct("march", 0, 170);
+        input.correct("march", 1, 180);
+
+        assertThat(failure(fed(SHOP)))
+                .hasMessageContainingAll("2 lines change this column", "id=none")
+                .hasMessageNotContaining("ignoring");
+        assertThat(recalculate(fed(SHOP), new RecalculateOptions().reread("orders"))
+                        .toString())
+                .contains("corrects 2 events")
+                .doesNotContain("id=none");
+    }
+
+    @Test
+    void lineThatIsDeletedFromAFeedGoesWithAMirror() throws Exception {
+        input.addMany("march", 2);
+        run(fed(SHOP));
+        input.files.get("march").removeLast();
+        input.correct("march", 0, 170);
+
+        assertThat(recalculate(fed(SHOP), new RecalculateOptions().reread("orders"))
+                        .toString())
+                .contains("keeps 1 record", "declare a mirror");
+
+        recalculate(program(SHOP), new RecalculateOptions());
+        expectFresh(SHOP);
+    }
+
+    @Test
+    void onlyATableThatTheUserHasEmptiedIsReported() throws Exception {
+        input.add("march", "s1", 0, 100);
+        run(program(SHOP));
+        recalculate(program(SHOP), new RecalculateOptions().all());
+        execute("DELETE FROM revenue");
+        run(program(SHOP));
+        assertThat(input.rows("revenue", "city, cents")).containsExactly("Oslo,100");
+        input.cities.remove("s1");
+        input.writeShops();
+
+        try (LogCapture log = new LogCapture()) {
+            run(program(SHOP));
+
+            assertThat(input.rows("revenue", "city, cents")).isEmpty();
+            assertThat(log.text()).doesNotContain("has been emptied");
+        }
     }
 
     @Test

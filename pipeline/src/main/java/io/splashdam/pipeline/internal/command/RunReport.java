@@ -60,7 +60,8 @@ record RunReport(Terminal terminal, boolean isJson, boolean showsAddresses, Look
         if (!summary.waiting().isEmpty()) {
             terminal.err()
                     .println("The waiting results follow in a later run."
-                            + " If no more input will come, write them now with --close-windows.");
+                            + " If no more input will come, write them now with --close-windows,"
+                            + " which closes their windows permanently.");
         }
     }
 }

@@ -106,6 +106,10 @@ final class Runner {
                         "accepting does not change the state, so this conflict remains.\n" + conflicts,
                         "");
             }
+            if (!accepted.isEmpty()) {
+                terminal.err()
+                        .println("No input has been processed. The next run or service reads the input that waits.");
+            }
         } catch (RuntimeException e) {
             throw withExitCode(e);
         }

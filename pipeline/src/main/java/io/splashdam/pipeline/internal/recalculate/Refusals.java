@@ -6,6 +6,7 @@ import io.splashdam.pipeline.Recalculation;
 import io.splashdam.pipeline.Recalculation.Obstacle;
 import io.splashdam.pipeline.internal.graph.Part;
 import io.splashdam.pipeline.internal.provenance.Cause;
+import io.splashdam.pipeline.internal.remedy.EditText;
 import io.splashdam.pipeline.internal.remedy.PipelineRemedies;
 import io.splashdam.streams.engine.remedy.Remedy;
 import java.util.List;
@@ -48,8 +49,13 @@ public final class Refusals {
         String remedy = review.has(cause -> cause == Cause.UNFINISHED)
                 ? "Finish it with " + PipelineRemedies.recalculate(isService)
                 : answers(review.editedFeeds().stream().map(Part::id).toList(), List.of(), isService);
+        List<String> edits = review.editedFeeds().stream()
+                .flatMap(feed -> review.input(feed).stream())
+                .flatMap(input -> input.edits().stream())
+                .toList();
         return new PipelineException(
-                PipelineException.Reason.CONFLICT, "the pipeline cannot continue:\n" + reasons(blocking) + remedy);
+                PipelineException.Reason.CONFLICT,
+                "the pipeline cannot continue:\n" + reasons(blocking) + remedy + EditText.hints(edits));
     }
 
     /**

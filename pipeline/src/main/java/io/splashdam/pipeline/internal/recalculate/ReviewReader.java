@@ -11,6 +11,7 @@ import io.splashdam.pipeline.internal.metadata.Metadata;
 import io.splashdam.pipeline.internal.provenance.Cause;
 import io.splashdam.pipeline.internal.provenance.Provenance;
 import io.splashdam.pipeline.internal.provenance.Reason;
+import io.splashdam.pipeline.internal.remedy.EditText;
 import io.splashdam.pipeline.internal.reread.Origin;
 import io.splashdam.pipeline.internal.runtime.InputKinds;
 import io.splashdam.pipeline.internal.task.SourceOffsets;
@@ -91,7 +92,7 @@ final class ReviewReader {
             if (part.source() instanceof RereadableSourceConnector rereadable) {
                 Origin origin = pipeline.originOf(part);
                 input = rereadable.review(origin.context(own.offsets()));
-                input.edits().forEach(text -> found.add(new Reason(Cause.CONFLICT, text)));
+                input.edits().forEach(edit -> found.add(new Reason(Cause.CONFLICT, EditText.finding(edit))));
                 if (input.kind() == InputReview.Kind.MIRROR) {
                     new MirroredRows(pipeline.definition().graph(), inputKinds, origin, input, pipeline.topicOf(part))
                             .changes(own)

@@ -68,7 +68,10 @@ final class Versions {
         if (hasChanged && review.hasResults(part)) {
             addChange(part);
         } else if (review.isTargetRemoved(part)) {
-            addStale(part, Objects.requireNonNull(part.sink()).system() + " has been removed with its earlier results");
+            addStale(
+                    part,
+                    "its target (" + Objects.requireNonNull(part.sink()).system()
+                            + ") has been removed with its earlier results");
         }
     }
 

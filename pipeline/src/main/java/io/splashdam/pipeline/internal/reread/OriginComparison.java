@@ -65,6 +65,9 @@ public final class OriginComparison {
     private long gone;
     private long others;
 
+    /** True if the topic keeps a line of a file that a feed no longer has. */
+    private boolean keepsLines;
+
     private OriginComparison(Origin origin, InputReview review, InputTopic topic) {
         this.topic = topic;
         this.origin = origin;
@@ -108,6 +111,8 @@ public final class OriginComparison {
     private void onStored(long offset, SourceRecord record) {
         if (!isReplaced(record)) {
             others++;
+            keepsLines = keepsLines
+                    || (review.kind() != InputReview.Kind.MIRROR && LineHeader.fileOf(record.headers()) != null);
         } else if (record.value() == null) {
             rows.remove(keyOf(record));
         } else {
@@ -224,7 +229,8 @@ public final class OriginComparison {
         if (review.kind() == InputReview.Kind.KEYED_FEED) {
             return Optional.of(gone)
                     .filter(count -> count > 0)
-                    .map(count -> count(count, "earlier version") + " of its rows would be lost");
+                    .map(count -> count(count, "earlier version")
+                            + " of its rows would be lost, so past events would be joined with the present rows");
         }
         long before = isTable ? rows.size() : replaced;
         long fewer = before - present.size();
@@ -292,7 +298,11 @@ public final class OriginComparison {
                 + (others == 0
                         ? ""
                         : "; topic " + source.topic() + " keeps " + count(others, "record")
-                                + " that this input does not contain");
+                                + " that this input does not contain")
+                + (keepsLines
+                        ? ". A feed keeps deleted lines and files; to cancel one line, put it back with a correction."
+                                + " If the files have all records that should count, declare a mirror, and recalculate"
+                        : "");
     }
 
     private static String count(long number, String noun) {

@@ -189,7 +189,8 @@ public final class InputContext implements PartitionClock.WallClock {
         String text = String.format(
                 Locale.ROOT,
                 "The record at topic %s, partition %d, offset %d has the timestamp %s, which is %d s ahead of the records"
-                        + " after it, so these can be late. Correct the timestamp with an extractor, before the first repartitioning",
+                        + " after it, so these can be late. If that timestamp is wrong, correct it in the input,"
+                        + " or with an extractor before the first repartitioning",
                 partition.topic(),
                 partition.partition(),
                 offset,

@@ -155,10 +155,10 @@ public final class LateRecords {
     private String details(long streamTimeMs, @Nullable TopicPartition ahead) {
         String window =
                 startMs == endMs ? "" : ", window " + DropCounts.time(startMs) + " to " + DropCounts.time(endMs);
-        if (endMs <= closedAtStartMs) {
-            return window + ", closed by an earlier run";
-        }
         String time = (usesWatermarks ? ", watermark " : ", stream time ") + DropCounts.time(streamTimeMs);
+        if (endMs <= closedAtStartMs) {
+            return window + time + ", closed by an earlier run";
+        }
         return window
                 + time
                 + (ahead == null
@@ -169,7 +169,7 @@ public final class LateRecords {
     /** @param origin null if watermarks are in use */
     private String remedy(Cause cause, @Nullable Origin origin) {
         if (endMs <= closedAtStartMs) {
-            return "To count them, use " + Remedy.RECALCULATE_OR_RESET;
+            return "To count them, use " + Remedy.RECALCULATE_OR_RESET + ", unless a recalculation follows by itself";
         }
         TopicPartition read = origin == null ? null : origin.read();
         if (cause == Cause.LATE_PARTITION_BEHIND

@@ -105,13 +105,14 @@ final class InputValues {
         if (LineHeader.describe(origin.line()) != null) {
             String remedy = unused.isEmpty()
                     ? "; add the column,"
-                    : ", but has " + others + "; " + alias + " if its column has another name,";
+                    : ", but has " + others + ", which no field reads; " + alias + " if its column has another name,";
             return new SerializationException(
                     "the file has no column for " + field.label() + remedy + " or else " + optional);
         }
         // The row of a database stays in the topic, also if its table has got the column since.
         return new SerializationException("a row was read while its table had no column for " + field.label()
-                + (unused.isEmpty() ? "" : ", but had " + others) + ". If the table has the column now, use "
+                + (unused.isEmpty() ? "" : ", but had " + others + ", which no field reads")
+                + ". If the table has the column now, use "
                 + REREAD + " with the name of its source. Otherwise " + (unused.isEmpty() ? "" : alias + ", or ")
                 + optional);
     }

@@ -1,21 +1,16 @@
 package io.splashdam.connect.internal.file.data;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.splashdam.broker.failure.Printable;
 import io.splashdam.pipeline.connector.SourceRecord;
+import io.splashdam.pipeline.internal.index.Digest;
 import io.splashdam.pipeline.internal.index.DigestTable;
+import io.splashdam.pipeline.internal.remedy.EditText;
 import io.splashdam.pipeline.internal.remedy.PipelineRemedies;
 import io.splashdam.streams.engine.source.LineHeader;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,7 +18,6 @@ import org.jspecify.annotations.Nullable;
  * file. Owned by one thread.
  */
 final class FeedCheck implements AutoCloseable {
-    private static final int MAX_SHOWN_LINES = 3;
     private static final int MAX_SHOWN_CHARS = 160;
 
     private final DataFileOptions files;
@@ -92,7 +86,7 @@ final class FeedCheck implements AutoCloseable {
                                 + " held, or has them without this id. Those that the file still holds would count as new",
                         null);
             }
-            return new Finding(lines.correctedCount == 0 ? null : lines.describeCorrections(), null);
+            return new Finding(lines.describeCorrections(), null);
         }
     }
 
@@ -106,8 +100,8 @@ final class FeedCheck implements AutoCloseable {
         private final DataFile file;
         private final long reading;
 
-        /** The first corrections, by the marks of the records that they correct. */
-        private final List<Map.Entry<Long, SourceRecord>> shown = new ArrayList<>();
+        /** Null until the first correction. */
+        private @Nullable ChangedColumns changes;
 
         private final DigestTable keys = new DigestTable(0);
         private long newCount;
@@ -158,8 +152,12 @@ final class FeedCheck implements AutoCloseable {
 
         private void onCorrected(SourceRecord record) {
             corrections.onCorrection(known.knownContent(), known.line().content());
-            if (correctedCount++ < MAX_SHOWN_LINES) {
-                shown.add(Map.entry(known.knownMark(), record));
+            correctedCount++;
+            changes = changes != null ? changes : new ChangedColumns(files);
+            if (known.id() instanceof Digest id && ahead.find(id) != DigestTable.MISSING) {
+                changes.addUncompared(record);
+            } else {
+                changes.add(known.knownMark(), record);
             }
         }
 
@@ -177,43 +175,34 @@ final class FeedCheck implements AutoCloseable {
             return file.name() + " " + lineOf(record);
         }
 
-        /** Reads the topic, because the index has only hashes. */
+        /** Returns an edit with its advice, or null if no line is a correction. */
+        @Nullable
         String describeCorrections() {
-            Set<Long> marks = shown.stream().map(Map.Entry::getKey).collect(Collectors.toSet());
-            Map<Long, SourceRecord> stored = new HashMap<>();
-            files.context().history().read(0, record -> {
-                if (marks.contains(offsets.markOf(record))) {
-                    stored.put(offsets.markOf(record), record);
-                }
-                return stored.size() < marks.size();
-            });
-            String examples = shown.stream()
-                    .map(each -> describe(each.getValue(), stored.get(each.getKey())))
-                    .collect(Collectors.joining("; "));
-            String hint = "";
-            if (knownCount == 0 && correctedCount > 1) {
-                hint = ". If a column differs in each export, name it in ignore" + PipelineRemedies.inJava("ignoring");
+            if (changes == null) {
+                return null;
+            }
+            changes.compare(offsets);
+            List<String> ignorable = knownCount == 0 && correctedCount > 1 ? changes.ignorable() : List.of();
+            String advice = "";
+            if (!ignorable.isEmpty()) {
+                advice = EditText.HINT + "If " + Printable.line(String.join(" or ", ignorable))
+                        + " differs in each export, and no result needs it, name it in ignore"
+                        + PipelineRemedies.inJava("ignoring");
             }
             if (!files.ids().isDeclared()) {
-                hint +=
-                        ". If the column id does not identify events, as when it begins again in each file, declare id=COLUMNS or"
-                                + " id=none instead" + PipelineRemedies.inJava("identifiedBy, withoutIds");
+                advice += EditText.HINT
+                        + "If the column id does not identify events, as when it begins again in each file, declare id=COLUMNS or"
+                        + " id=none instead" + PipelineRemedies.inJava("identifiedBy, withoutIds");
             }
-            return file.name() + " corrects " + correctedCount + (correctedCount == 1 ? " event (" : " events (")
-                    + examples + hint + ")";
-        }
-
-        private String describe(SourceRecord correction, @Nullable SourceRecord stored) {
-            List<String> differences = stored == null ? List.of() : known.line().differences(stored, correction);
-            String text = stored == null || differences.isEmpty()
-                    ? "is " + new String(Objects.requireNonNull(correction.value()), UTF_8)
-                    : "changes " + String.join(", ", differences);
-            return FeedCheck.describe(correction, text);
+            return file.name() + " corrects " + correctedCount + (correctedCount == 1 ? " event: " : " events: ")
+                    + changes.describe() + advice;
         }
 
         @Override
-        public void close() {
-            keys.close();
+        public void close() throws IOException {
+            try (ChangedColumns _ = changes) {
+                keys.close();
+            }
         }
     }
 

@@ -3,6 +3,7 @@ package io.splashdam.connect.internal.file.data;
 import io.splashdam.connect.internal.file.log.LogPositions;
 import io.splashdam.connect.internal.table.WriterId;
 import io.splashdam.pipeline.connector.SourceRecord;
+import io.splashdam.pipeline.internal.remedy.EditText;
 import io.splashdam.pipeline.internal.remedy.PipelineRemedies;
 import io.splashdam.pipeline.internal.remedy.QuestionException;
 import io.splashdam.streams.engine.remedy.Remedy;
@@ -53,7 +54,9 @@ final class ForeignOffsets {
                 : PipelineRemedies.reread(files.context().name())
                         + " to replace the records that the files still hold, or " + PipelineRemedies.ACCEPT
                         + " to keep the old records and read only the new ones";
-        return new QuestionException(String.join(", and ", edits) + ", so the source cannot continue; use " + answers);
+        String findings = edits.stream().map(EditText::finding).collect(Collectors.joining(", and "));
+        return new QuestionException(
+                findings + ", so the source cannot continue; use " + answers + EditText.hints(edits));
     }
 
     /** Says that the topic of a mirror may have records which the files have forgotten. */

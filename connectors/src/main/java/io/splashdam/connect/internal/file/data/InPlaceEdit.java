@@ -9,6 +9,7 @@ import io.splashdam.pipeline.connector.RetriableFailure;
 import io.splashdam.pipeline.connector.SourceRecord;
 import io.splashdam.pipeline.internal.index.Digest;
 import io.splashdam.pipeline.internal.index.DigestTable;
+import io.splashdam.pipeline.internal.remedy.EditText;
 import io.splashdam.pipeline.internal.remedy.PipelineRemedies;
 import io.splashdam.pipeline.internal.reread.DryReading;
 import io.splashdam.pipeline.internal.task.AdoptedRecords.Line;
@@ -93,8 +94,8 @@ record InPlaceEdit(DataFileOptions files, DataFile file, FilePosition read, long
         return file.name() + " was edited (" + changedCount + (changedCount == 1 ? " line" : " lines")
                 + " changed or gone"
                 + (first.isEmpty() ? "" : "; " + first)
-                + ". If it is another export, declare id=COLUMNS or id=none instead"
-                + PipelineRemedies.inJava("identifiedBy, withoutIds") + ")";
+                + ")" + EditText.HINT + "If the file is another export, declare id=COLUMNS or id=none instead"
+                + PipelineRemedies.inJava("identifiedBy, withoutIds");
     }
 
     /** Returns the position in the edited file after as many lines as have been read. */

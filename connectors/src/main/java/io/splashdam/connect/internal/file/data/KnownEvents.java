@@ -79,7 +79,7 @@ final class KnownEvents implements AutoCloseable {
     }
 
     static KeptIndex keptIndex(DataFileOptions files, EventOffsets offsets) {
-        return new KeptIndex("events 2 " + files.readers().columns(), files, offsets);
+        return new KeptIndex("events 3 " + files.readers().columns(), files, offsets);
     }
 
     private void readTopic() {

@@ -147,12 +147,30 @@ public final class LineDigests {
         return missing == 0 && entry != IdSet.NO_ID ? IdSet.withParts(entry, otherParts) : IdSet.NO_ID;
     }
 
-    private void addToEntry(int role, byte[] bytes, int from, int to) {
+    private void addToEntry(int role, byte[] bytes, int start, int to) {
+        int from = afterLeadingZeros(bytes, start, to);
         if (role < idNames.size() - 1) {
             otherParts += IdSet.hash((long) (role + 1) << Integer.SIZE, bytes, from, to);
         } else if (from < to) {
             entry = IdSet.entryOf(bytes, from, to);
         }
+    }
+
+    /**
+     * A spreadsheet saves the id 0001 as 1. Both are one id, but the {@link #content} has the zeros, so such a line is a correction and
+     * is never skipped.
+     */
+    private static int afterLeadingZeros(byte[] bytes, int from, int to) {
+        int first = from;
+        while (first < to - 1 && bytes[first] == '0') {
+            first++;
+        }
+        for (int i = first; first > from && i < to; i++) {
+            if (bytes[i] < '0' || bytes[i] > '9') {
+                return from;
+            }
+        }
+        return first;
     }
 
     /** Returns the hash of the line that was read last. */
@@ -251,6 +269,11 @@ public final class LineDigests {
         if (!completeId(key)) {
             return null;
         }
+        for (int i = 0; i < idParts.length; i++) {
+            byte[] part = Objects.requireNonNull(idParts[i]);
+            int from = afterLeadingZeros(part, 0, part.length);
+            idParts[i] = from == 0 ? part : Arrays.copyOfRange(part, from, part.length);
+        }
         if (idParts.length == 1 && idParts[0] instanceof byte[] only && only.length <= Digest.MAX_SHORT_BYTES) {
             return Digest.ofShort(only);
         }
@@ -260,18 +283,20 @@ public final class LineDigests {
         return digester.finish();
     }
 
-    /** Describes the fields in which two lines differ, such as {@code cents from 1000 to 1500}. */
-    List<String> differences(SourceRecord before, SourceRecord after) {
+    record Change(String column, String from, String to) {}
+
+    /** Returns the fields in which two lines differ. */
+    List<Change> differences(SourceRecord before, SourceRecord after) {
         Map<String, Map.Entry<String, String>> old = fieldsOf(before);
         Map<String, Map.Entry<String, String>> now = fieldsOf(after);
         Map<String, Map.Entry<String, String>> all = new LinkedHashMap<>(now);
         old.forEach(all::putIfAbsent);
-        List<String> differences = new ArrayList<>();
+        List<Change> differences = new ArrayList<>();
         all.forEach((name, field) -> {
             String from = old.containsKey(name) ? old.get(name).getValue() : "nothing";
             String to = now.containsKey(name) ? now.get(name).getValue() : "nothing";
             if (!from.equals(to)) {
-                differences.add(field.getKey() + " from " + from + " to " + to);
+                differences.add(new Change(field.getKey(), from, to));
             }
         });
         return differences;

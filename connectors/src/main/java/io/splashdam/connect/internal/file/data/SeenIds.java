@@ -29,7 +29,7 @@ final class SeenIds implements AutoCloseable {
 
     private SeenIds(DataFileOptions files, EventOffsets offsets) {
         // A feed cannot use the index of a mirror, which lacks the records of the files whose edits were accepted.
-        this.kept = new KeptIndex(files.isMirror() ? "ids of a mirror 1" : "ids 2", files, offsets);
+        this.kept = new KeptIndex(files.isMirror() ? "ids of a mirror 2" : "ids 3", files, offsets);
         this.line = files.lineDigests();
         boolean wasKept = kept.take(table);
         this.keptSize = table.size();

@@ -8,6 +8,7 @@ import io.splashdam.connect.internal.table.WriterId;
 import io.splashdam.pipeline.connector.InputReview;
 import io.splashdam.pipeline.connector.InputReview.Kind;
 import io.splashdam.pipeline.connector.SourceOutput;
+import io.splashdam.pipeline.internal.remedy.QuestionException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -212,9 +213,10 @@ public final class TableOffsets {
      * Returns the files whose rows a reading applies. A feed leaves out an unchanged file if a newer one may have replaced its rows, and
      * cannot be applied after it.
      *
-     * @throws QuestionException if a file has arrived too late
+     * @throws QuestionException if a file has arrived too late, or is an older copy
      */
     List<DataFile> filesToRead(FileListing listing, SortedMap<String, FilePosition> present) throws IOException {
+        expectNoOlderCopy(listing, present);
         Map<String, String> renamed = renamed(present);
         String latestGone = latestGone(present, renamed);
         boolean hasOtherFormat = !isComplete() && !isFirstReading() && !CHANGING.equals(state);
@@ -235,6 +237,26 @@ public final class TableOffsets {
             }
         }
         return applied;
+    }
+
+    /** Only the time of a file tells a backup that was put back from an export that undoes a correction. */
+    private void expectNoOlderCopy(FileListing listing, SortedMap<String, FilePosition> present) throws IOException {
+        if (files.isMirror() || files.isInOrderOfArrival() || files.isInBucket()) {
+            return;
+        }
+        for (DataFile file : listing.files()) {
+            if (positions.get(file.name()) instanceof FilePosition read
+                    && read.length() > 0
+                    && file.size() > 0
+                    && !read.content().equals(contentOf(present.get(file.name())))
+                    // A time in the future could not be exceeded with touch.
+                    && file.stamp().writtenNs()
+                            < Math.min(read.stamp().writtenNs(), read.stamp().changedNs())) {
+                throw new QuestionException(file.name()
+                        + " is older than the version that has been read, so it would replace newer rows. Put the newest"
+                        + " export back, or use touch if this file has the right rows");
+            }
+        }
     }
 
     /** Returns the earlier name of each file that has been renamed. */

@@ -72,6 +72,8 @@ public final class TableReplacement {
             throws IOException, SQLException {
         offsets.replaceAll(nextOffsets, topicIds);
         claims.recordWritten(marker);
+        // The new results may have no rows. The writer that follows records whether they have.
+        claims.recordLeftRows(marker, false);
         if (ownership.isCreatedBySink()) {
             claims.recordCreated(marker);
         }
