@@ -109,8 +109,10 @@ public final class WindowAggregate implements Operator {
     public static OperatorFactory ranking(
             AggregateStore store, Windows<?> windows, WindowedChanges changes, Ranking.Spec spec) {
         return context -> {
+            // The fingerprint of a pipeline has the captured values in the order in which this function uses them.
+            Ranking ranking = new Ranking(context, spec);
             WindowAggregate operator = new WindowAggregate(context, store, windows, changes, null);
-            operator.ranking = new Ranking(context, spec);
+            operator.ranking = ranking;
             return operator;
         };
     }
