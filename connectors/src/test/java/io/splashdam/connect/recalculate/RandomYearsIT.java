@@ -40,6 +40,12 @@ class RandomYearsIT {
         assertThat(run(243, 1)).containsKey("killed");
     }
 
+    /** In this year, a rewrite is killed during its new reading, and again while its next attempt marks the history. */
+    @Test
+    void correctedEventsKeepTheirPlacesAfterTwoKills() throws Throwable {
+        assertThat(run(1012, 1)).containsKey("killed");
+    }
+
     @Test
     @Tag("soak")
     void manyYears() throws Throwable {

@@ -77,7 +77,12 @@ public record InputTopic(Cluster cluster, String pipelineId, String name) {
             }
         };
         switch (progress.step()) {
-            case MARK -> read(progress.start(), progress.ends(), receiver);
+            case MARK ->
+                read(progress.start(), progress.ends(), (offset, record) -> {
+                    // A further attempt also passes the new reading of the one before it.
+                    boolean isOld = offset < progress.before().ends().get(record.partition());
+                    (isOld ? receiver : ofCopies).accept(offset, record);
+                });
             case READ -> read(progress.start(), cluster.ends(name), ofCopies);
             case COPY_FIRST, COPY_REST -> read(progress.start(), progress.ends(), ofCopies);
             case SWITCH, DONE -> read(progress.start(), cluster.ends(name), receiver);
